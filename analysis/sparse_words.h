@@ -4,7 +4,6 @@
 #ifndef PCS_ANALYSIS_SPARSE_WORDS_H
 #define PCS_ANALYSIS_SPARSE_WORDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "sim/kinds/kinds.h"

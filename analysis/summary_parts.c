@@ -1,5 +1,6 @@
 /* The intervals of a summary's figures, and their values for each rank and step. */
 #include <math.h>
+#include <stdcountof.h>
 #include <stddef.h>
 
 #include "analysis/summary.h"
@@ -97,7 +98,7 @@ void pcs_summary_add_metric(const struct pcs_summary *summary, const struct pcs_
     struct pcs_interval interval = pcs_interval_none("one run: no interval");
     const double *above = NULL, *below = NULL;
 
-    for (size_t i = 0; i < sizeof quotients / sizeof *quotients; i++) {
+    for (size_t i = 0; i < countof(quotients); i++) {
         if (figure->offset == quotients[i].figure) {
             above = summary->sums[quotients[i].above];
             below = summary->sums[quotients[i].below];

@@ -84,7 +84,7 @@ static int count_places(const struct pcs_layout *layout, enum pcs_job_extent ext
 
 enum pcs_job_extent pcs_job_extent(const struct pcs_placed_job *job)
 {
-    struct side side = {.places = NULL};
+    struct side side = {};
     enum pcs_job_extent extent = side_init(&side, job) ? PCS_EXTENT_HOST : PCS_EXTENT_NETWORK;
 
     for (int rank = 1; rank < job->ranks && extent < PCS_EXTENT_NETWORK;) {

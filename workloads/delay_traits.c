@@ -2,6 +2,7 @@
  * What the draws of a model depend on.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <sys/param.h>
 
 #include "workloads/distribution.h"
@@ -67,7 +68,7 @@ static bool draws_itself(const struct pcs_delay_spec *spec, int ranks)
         return pcs_trace_is_extended(spec, ranks);
     if (spec->distribution == &pcs_noise)
         return spec->parameters[2] == PCS_NOISE_PHASE_DRAWN;
-    for (size_t i = 0; i < sizeof without_chance / sizeof(struct pcs_distribution *); i++) {
+    for (size_t i = 0; i < countof(without_chance); i++) {
         if (spec->distribution == without_chance[i])
             return false;
     }

@@ -138,7 +138,7 @@ static struct pcs_gradient_table *make_table(const struct rows *rows)
 struct pcs_gradient_table *pcs_gradient_table_read(const char *path, uint64_t elements,
                                                    struct pcs_error *error)
 {
-    struct rows rows = {.at = NULL};
+    struct rows rows = {};
     struct pcs_gradient_table *table = NULL;
 
     if (read_rows(path, elements, &rows, error) == 0 && sort_rows(path, &rows, error) == 0) {

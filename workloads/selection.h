@@ -4,7 +4,6 @@
 #ifndef PCS_WORKLOADS_SELECTION_H
 #define PCS_WORKLOADS_SELECTION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

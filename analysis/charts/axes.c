@@ -2,6 +2,7 @@
 
 #include <limits.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include <gsl/gsl_minmax.h>
@@ -41,7 +42,7 @@ struct pcs_axis_unit pcs_axes_time_unit(double largest_s)
     static const struct pcs_axis_unit units[] = {
         {1, "s"}, {1e-3, "ms"}, {1e-6, "µs"}, {1e-9, "ns"}};
 
-    return first_fitting(units, sizeof units / sizeof *units, largest_s);
+    return first_fitting(units, countof(units), largest_s);
 }
 
 static struct pcs_axis_unit size_unit(double largest)
@@ -49,12 +50,12 @@ static struct pcs_axis_unit size_unit(double largest)
     static const struct pcs_axis_unit units[] = {
         {0x1p30, "GiB"}, {0x1p20, "MiB"}, {0x1p10, "KiB"}, {1, "B"}};
 
-    return first_fitting(units, sizeof units / sizeof *units, largest);
+    return first_fitting(units, countof(units), largest);
 }
 
 static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FILE *out)
 {
-    struct pcs_string label = {0};
+    struct pcs_string label = {};
 
     pcs_string_add(&label, "%s%s%s%s", text, *unit.name ? " (" : "", unit.name,
                    *unit.name ? ")" : "");
@@ -68,7 +69,7 @@ static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FI
 
 static void put_x_label(const struct pcs_dimension *x, struct pcs_axis_unit unit, FILE *out)
 {
-    struct pcs_string name = {0};
+    struct pcs_string name = {};
 
     pcs_axis_name(x->is_confounded ? pcs_key_machine_section(x->key) : pcs_string_text(&x->name),
                   &name);
@@ -230,7 +231,7 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
     const struct pcs_dimension *x = &chart->layout->x;
     const bool is_name = strcmp(x->key, "name") == 0 || strcmp(x->key, "workload.id") == 0;
     double free_from = -INFINITY;
-    struct pcs_string label = {0};
+    struct pcs_string label = {};
 
     fputs("set xtics ()\nset grid xtics\n", out);
     for (int i = 0; i < chart->x_values_n; i++) {

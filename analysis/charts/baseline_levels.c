@@ -1,5 +1,6 @@
 #include "analysis/charts/baseline_levels.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "analysis/report/speedup_basis.h"
@@ -35,7 +36,7 @@ static void count_new(struct pcs_dictionary *seen, const double *numbers, size_t
 static void tally_baselines(const struct pcs_report *report, const struct pcs_dimension *key,
                             const struct pcs_classes *jobs, struct tally *tallies)
 {
-    struct pcs_dictionary seen = {0};
+    struct pcs_dictionary seen = {};
 
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_report_group *group = &report->groups[g];
@@ -46,7 +47,7 @@ static void tally_baselines(const struct pcs_report *report, const struct pcs_di
         const double pair[] = {key->level_of[g], job, figure_of(group, "goodput"),
                                figure_of(group, "latency_mean_s"),
                                figure_of(group, "time_to_target_s")};
-        const size_t n = sizeof pair / sizeof *pair;
+        const size_t n = countof(pair);
         count_new(&seen, pair, 2, &tallies[job].levels);
         count_new(&seen, pair + 1, n - 1, &tallies[job].results);
         count_new(&seen, pair, n, &tallies[job].pairs);

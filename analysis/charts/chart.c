@@ -172,7 +172,7 @@ void pcs_chart_fini(struct pcs_chart *chart)
     free(chart->points);
     free(chart->has_series);
     free(chart->x_values);
-    *chart = (struct pcs_chart){0};
+    *chart = (struct pcs_chart){};
 }
 
 int pcs_chart_panel_size(const struct pcs_chart *chart, int first)

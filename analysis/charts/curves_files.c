@@ -25,7 +25,7 @@
 static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
 {
     const char *label = pcs_string_text(&curves->settings->labels[group]);
-    struct pcs_string word = {0};
+    struct pcs_string word = {};
 
     if (!*label)
         label = pcs_report_common(curves->report, &curves->report->groups[group]).kind;

@@ -6,7 +6,6 @@
 #include "analysis/charts/gnuplot_text.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <string.h>
 
 #include "sim/base/text/utf8.h"

@@ -12,8 +12,8 @@
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
                            FILE *out)
 {
-    struct pcs_dictionary kinds = {0};
-    struct pcs_string list = {0};
+    struct pcs_dictionary kinds = {};
+    struct pcs_string list = {};
 
     for (int i = 0; i < report->runs_n; i++)
         pcs_dictionary_add_text(&kinds, report->runs[i].summary.kind);

@@ -1,6 +1,7 @@
 #include "analysis/charts/point_labels.h"
 
 #include <math.h>
+#include <stdcountof.h>
 #include <stddef.h>
 
 #include "analysis/charts/panels.h"
@@ -95,7 +96,7 @@ bool pcs_point_labels_add(struct pcs_point_labels *labels, int spot, int length)
 
     for (int ring = 0; ring < RINGS && labels->n < PCS_POINT_LABELS_MAX; ring++) {
         const double gap = NEAREST + ring * RING_WIDTH;
-        for (size_t i = 0; i < sizeof sides / sizeof *sides; i++) {
+        for (size_t i = 0; i < countof(sides); i++) {
             const double slant = sides[i][0] && sides[i][1] ? 0.75 : 1;
             label.x = labels->spots[spot].x + sides[i][0] * (slant * gap + label.width / 2);
             label.y = labels->spots[spot].y + sides[i][1] * (slant * gap + HALF_HEIGHT);

@@ -5,8 +5,6 @@
 #ifndef PCS_ANALYSIS_CHARTS_POINT_LABELS_H
 #define PCS_ANALYSIS_CHARTS_POINT_LABELS_H
 
-#include <stdbool.h>
-
 #define PCS_POINT_LABELS_MAX 20
 
 struct pcs_spot {

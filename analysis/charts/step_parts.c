@@ -18,7 +18,7 @@ static double read_phases(const struct pcs_tally *tally, double times_s[PCS_STEP
                           struct pcs_error *error)
 {
     struct pcs_run_trace trace;
-    struct pcs_phase_row row = {0}, previous = {.rank = PCS_ALL_RANKS};
+    struct pcs_phase_row row = {}, previous = {.rank = PCS_ALL_RANKS};
     double calls = 0;
     int rc =
         pcs_run_trace_open(tally->run->path, PCS_SPARSE_CSV, pcs_phases_columns, &trace, error);
@@ -50,7 +50,7 @@ static void merge_phases(double times_s[PCS_STEP_PARTS])
 
 static struct pcs_rank_times sum_over_ranks(const struct pcs_tally *tally)
 {
-    struct pcs_rank_times sum = {0};
+    struct pcs_rank_times sum = {};
 
     for (int rank = 0; rank < tally->run->summary.ranks; rank++) {
         const struct pcs_rank_times times = pcs_summary_rank(tally->summary, rank);

@@ -25,7 +25,7 @@ double pcs_breakdown_total_s(const struct pcs_breakdown_row *row)
 
 struct pcs_breakdown_row pcs_congestion_mean(const struct pcs_congestion *congestion)
 {
-    struct pcs_breakdown_row mean = {.round = 0};
+    struct pcs_breakdown_row mean = {};
 
     for (int part = 0; part < PCS_ROUND_PARTS; part++)
         mean.parts_s[part] = congestion->sums_s[part] / (double)congestion->rounds_n;
@@ -155,7 +155,7 @@ static struct pcs_file_path find_folder(const struct pcs_run *run)
  * not; or -1 */
 static int read_scenario(struct reading *r)
 {
-    struct pcs_yaml_keys scenario = {.file = NULL};
+    struct pcs_yaml_keys scenario = {};
     const struct pcs_file_path name = pcs_path("%s/" PCS_SCENARIO_YAML, r->folder);
     int rc = pcs_yaml_keys_read(name.text, &scenario, r->error);
 

@@ -8,7 +8,6 @@
 #ifndef PCS_ANALYSIS_FINDING_GOODPUT_H
 #define PCS_ANALYSIS_FINDING_GOODPUT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /** A smaller gain is not worth the trouble. */

@@ -21,7 +21,7 @@ static bool has_size(const struct items *items, int model, int size, bool is_sam
 /* Several models can have one size, and one model can have a size for each type of its elements. */
 static void name_size(const struct items *items, int size, struct pcs_key_level *level)
 {
-    struct pcs_string name = {0};
+    struct pcs_string name = {};
     bool is_of_models = true, needs_size = false;
     char bytes[PCS_FIGURE_TEXT_SIZE];
 

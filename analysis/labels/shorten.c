@@ -13,7 +13,7 @@ typedef bool abbreviation(const char *value, int detail, struct pcs_string *labe
 
 static bool are_distinct(const struct pcs_dimension *dimension)
 {
-    struct pcs_dictionary labels = {0};
+    struct pcs_dictionary labels = {};
     int i = 0;
 
     while (i < dimension->levels_n &&
@@ -242,7 +242,7 @@ void pcs_labels_shorten(struct pcs_dimension *dimension)
 
 void pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
 {
-    struct pcs_dictionary seen = {0};
+    struct pcs_dictionary seen = {};
 
     for (int i = 0; i < n; i++) {
         struct pcs_string *label = (struct pcs_string *)((char *)labels + (size_t)i * stride);

@@ -1,6 +1,7 @@
 #include "analysis/labels/spelling.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +39,7 @@ bool pcs_key_holds_quantity(const char *key)
 {
     if (fnmatch("collective.*", key, 0) == 0)
         key += strlen("collective.");
-    for (size_t i = 0; i < sizeof quantity_keys / sizeof *quantity_keys; i++) {
+    for (size_t i = 0; i < countof(quantity_keys); i++) {
         if (fnmatch(quantity_keys[i], key, 0) == 0)
             return fnmatch("*file", key, 0) != 0;
     }
@@ -48,7 +49,7 @@ bool pcs_key_holds_quantity(const char *key)
 /** @return whether a member that is no quantity has the word */
 static bool is_in_text(const char *word, const char *key, const struct pcs_node *node)
 {
-    struct pcs_string path = {0};
+    struct pcs_string path = {};
     bool found = strstr(node->text, word) && !pcs_key_holds_quantity(key);
 
     for (const struct pcs_node *child = node->children; child && !found; child = child->next) {
@@ -63,7 +64,7 @@ static bool is_in_text(const char *word, const char *key, const struct pcs_node 
 /** A swept mapping or list can hold both quantities and text. */
 static bool is_text(const char *word, struct pcs_labelled_value of)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error ignored;
     const struct pcs_node *root =
         strchr("{[", *of.value) ? pcs_document_parse(&document, of.key, of.value, &ignored) : NULL;
@@ -142,7 +143,7 @@ bool pcs_label_has_small_time(const char *text)
 void pcs_label_add_value(struct pcs_string *label, const char *text, struct pcs_labelled_value of)
 {
     static const char marks[] = "{}[], ";
-    struct pcs_string word = {0};
+    struct pcs_string word = {};
 
     for (size_t length; *text; text += length) {
         length = strchr(marks, *text) ? 1 : strcspn(text, marks);

@@ -6,8 +6,6 @@
 #ifndef PCS_ANALYSIS_LABELS_SPELLING_H
 #define PCS_ANALYSIS_LABELS_SPELLING_H
 
-#include <stdbool.h>
-
 #include "sim/base/text/growing_string.h"
 
 /** @return whether a key holds a time, a size, a rate, a share or a real number */

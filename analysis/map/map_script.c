@@ -2,6 +2,7 @@
  * The gnuplot commands of the map: a grid for each panel, one colour scale, and notes on the marks.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include <gsl/gsl_minmax.h>
@@ -65,7 +66,7 @@ static void word(struct sheet *sheet)
     pcs_string_add(&sheet->title, "Speedup of %s over %s", map->basis.name, map->report->baseline);
     pcs_axis_name(pcs_string_text(&map->x.key->name), &sheet->x_name);
     pcs_axis_name(pcs_string_text(&map->y.key->name), &sheet->y_name);
-    for (size_t i = 0; i < sizeof notes / sizeof *notes; i++) {
+    for (size_t i = 0; i < countof(notes); i++) {
         if (notes[i].applies)
             pcs_string_add(&sheet->notes, "%s ", notes[i].text);
     }

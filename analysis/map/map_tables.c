@@ -77,7 +77,7 @@ static void print_grid(const struct pcs_map *map, int panel, const char *corner,
 
 void pcs_map_print(const struct pcs_map *map, FILE *out)
 {
-    struct pcs_string corner = {0};
+    struct pcs_string corner = {};
 
     pcs_string_add(&corner, "%s \\ %s", pcs_settings_short_name(map->settings, map->y.key),
                    pcs_settings_short_name(map->settings, map->x.key));

@@ -5,7 +5,6 @@
 #ifndef PCS_ANALYSIS_MEASURE_MSER_H
 #define PCS_ANALYSIS_MEASURE_MSER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /**

@@ -50,7 +50,7 @@ static void add_class(struct chi_square *test, double expected, double found)
 /** Neighbouring numbers of arrivals are merged until every class is large enough. */
 static struct chi_square test_arrivals(const struct pcs_tally *tally, double rounds)
 {
-    struct chi_square test = {.statistic = 0};
+    struct chi_square test = {};
     double expected = 0, found = 0, remaining = 1;
 
     for (int arrived = 1; arrived <= tally->run->summary.ranks; arrived++) {

@@ -34,16 +34,13 @@ bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b)
     return a->table && b->table && strcmp(a->table, b->table) == 0;
 }
 
-bool pcs_key_is_any(const struct pcs_run *run, const char *path)
+bool pcs_key_is_any(const struct pcs_run *, const char *)
 {
-    (void)run;
-    (void)path;
     return true;
 }
 
-bool pcs_key_is_no_seed(const struct pcs_run *run, const char *path)
+bool pcs_key_is_no_seed(const struct pcs_run *, const char *path)
 {
-    (void)run;
     return strcmp(path, "seed") != 0;
 }
 
@@ -112,9 +109,9 @@ void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run
 
 struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts)
 {
-    struct pcs_dictionary known = {0};
-    struct pcs_signature signature = {0};
-    struct pcs_report_groups groups = {0};
+    struct pcs_dictionary known = {};
+    struct pcs_signature signature = {};
+    struct pcs_report_groups groups = {};
 
     for (int i = 0; i < report->runs_n; i++) {
         add_keys(&signature, &report->runs[i], counts);

@@ -22,7 +22,7 @@ const char *pcs_report_sparse(const struct pcs_report *report, int run)
 struct pcs_alterations pcs_group_alterations(const struct pcs_report *report,
                                              const struct pcs_report_group *group)
 {
-    struct pcs_alterations found = {.n = 0};
+    struct pcs_alterations found = {};
     bool is_stale = false, is_sparse = false, drops = false;
 
     if (!can_be_altered(&report->runs[group->members[0]]))

@@ -23,9 +23,8 @@ struct points {
     int sizes;
 };
 
-static bool must_match(const struct pcs_run *run, const char *key)
+static bool must_match(const struct pcs_run *, const char *key)
 {
-    (void)run;
     return strcmp(key, "seed") != 0 && strcmp(key, "name") != 0 &&
            strcmp(key, "collective.bytes") != 0 && strcmp(key, "collective.elements") != 0;
 }

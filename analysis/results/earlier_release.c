@@ -9,7 +9,7 @@
 /* Without its manifest, a stored scenario shows only that it is older than today's format. */
 static bool has_older_scenario(const char *folder)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error ignored;
     const struct pcs_node *read =
         pcs_document_read(&document, pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &ignored);

@@ -13,7 +13,7 @@
 /* @return whether some cell of the column is empty or all of them differ */
 static bool looks_like_notes(const struct pcs_run *runs, int runs_n, const char *column)
 {
-    struct pcs_dictionary cells = {0};
+    struct pcs_dictionary cells = {};
 
     for (int i = 0; i < runs_n; i++)
         pcs_dictionary_add_text(&cells, pcs_yaml_text(&runs[i].scenario, column, ""));
@@ -42,7 +42,7 @@ static void add_other_keys(struct pcs_dictionary *settings, const struct pcs_yam
 /* @return whether all runs differ in the keys other than the column */
 static bool differ_without(const struct pcs_run *runs, int runs_n, const char *column)
 {
-    struct pcs_dictionary settings = {0};
+    struct pcs_dictionary settings = {};
 
     for (int i = 0; i < runs_n; i++)
         add_other_keys(&settings, &runs[i].scenario, column);

@@ -1,6 +1,7 @@
 #include "analysis/results/saved_table.h"
 
 #include <ctype.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "analysis/labels/quantities.h"
@@ -17,7 +18,7 @@ static bool is_in_scenario(const char *column)
         "platform", "placement", "barrier", "barrier_steps", "warmup", "replica_gpus", "collective",
         "workload", "costs",     "train",   "gradients",     "output", "format"};
 
-    for (size_t i = 0; i < sizeof top_level / sizeof *top_level; i++) {
+    for (size_t i = 0; i < countof(top_level); i++) {
         const size_t length = strlen(top_level[i]);
         if (strncmp(column, top_level[i], length) == 0 &&
             (!column[length] || column[length] == '.'))
@@ -186,7 +187,7 @@ static bool is_number_cut(const struct pcs_saved_rows *rows, const char *cell)
 static bool is_confirmed_by_row(const struct pcs_csv_reader *csv, const struct pcs_column *column,
                                 int last_own)
 {
-    struct pcs_saved_rows alike = {0};
+    struct pcs_saved_rows alike = {};
     const char *longest = "";
 
     for (int i = 0; column->unit && i < last_own; i++) {

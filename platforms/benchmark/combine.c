@@ -122,7 +122,7 @@ static bool are_characters(const struct pcs_benchmark_row *rows, int n)
 
 static struct pcs_benchmark_facts find_facts(const struct pcs_benchmark_tables *t)
 {
-    struct pcs_benchmark_facts facts = {0};
+    struct pcs_benchmark_facts facts = {};
 
     for (int i = 0; i < t->rows_n; i++) {
         const struct pcs_benchmark_table *table = &t->tables[t->rows[i].table];

@@ -10,8 +10,8 @@
 double pcs_benchmark_fit_line(const struct pcs_benchmark_point *points, int n,
                               struct pcs_time *line)
 {
-    double x[PCS_BENCHMARK_SIZES_MAX] = {0}, y[PCS_BENCHMARK_SIZES_MAX] = {0},
-           w[PCS_BENCHMARK_SIZES_MAX] = {0};
+    double x[PCS_BENCHMARK_SIZES_MAX] = {}, y[PCS_BENCHMARK_SIZES_MAX] = {},
+           w[PCS_BENCHMARK_SIZES_MAX] = {};
     double latency_s = 0, slope = 0, unused[4], worst = 0;
 
     for (int i = 0; i < n; i++) {

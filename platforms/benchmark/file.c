@@ -2,6 +2,7 @@
  * Recognizes and opens files of benchmark output.
  */
 #include <errno.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "platforms/benchmark/benchmark.h"
@@ -23,7 +24,7 @@ bool pcs_benchmark_is_file(const char *path)
     if (!in)
         return false;
     while (!is_found && fgets(line, sizeof line, in)) {
-        for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+        for (size_t i = 0; i < countof(marks); i++)
             is_found = is_found || strstr(line, marks[i]);
     }
     is_found = is_found || (ferror(in) && (errno == ENOMEM || errno == EBADMSG));

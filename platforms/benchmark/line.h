@@ -5,8 +5,6 @@
 #ifndef PCS_PLATFORMS_BENCHMARK_LINE_H
 #define PCS_PLATFORMS_BENCHMARK_LINE_H
 
-#include <stdbool.h>
-
 #define PCS_BENCHMARK_WORDS_MAX 128
 
 struct pcs_benchmark_line {

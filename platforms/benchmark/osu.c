@@ -5,6 +5,7 @@
  *     # Datatype: MPI_CHAR.
  *     # Size       Avg Latency(us)   Min Latency(us)   Max Latency(us)  Iterations
  */
+#include <stdcountof.h>
 #include <string.h>
 
 #include "platforms/benchmark/mpi_tools.h"
@@ -25,7 +26,7 @@ static bool is_for_gpus(const char *library)
 {
     static const char *const marks[] = {"CUDA", "ROCM", "OPENACC", "SYCL", "MANAGED", "CCL"};
 
-    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++)
+    for (size_t i = 0; i < countof(marks); i++)
         if (strstr(library, marks[i]))
             return true;
     return false;

@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -43,7 +44,7 @@ static double read_flops(const char *text)
     double flops = strtod(text, &unit);
     const size_t length = strcspn(unit, ", ");
 
-    for (size_t i = 0; unit != text && flops >= 0 && i < sizeof prefixes / sizeof *prefixes; i++) {
+    for (size_t i = 0; unit != text && flops >= 0 && i < countof(prefixes); i++) {
         if (length == 0 || is_joined(unit, length, prefixes[i][0], "f") ||
             is_joined(unit, length, prefixes[i][1], "flops"))
             return flops;

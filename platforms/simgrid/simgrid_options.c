@@ -2,6 +2,7 @@
 
 #include <ctype.h>
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -75,7 +76,7 @@ bool pcs_simgrid_options_add(struct pcs_words *options, const char *text)
 
 char *pcs_simgrid_options_join(const struct pcs_words *options)
 {
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
     for (int i = 0; i < options->items_n; i++)
         pcs_string_add(&text, "%s%s", i ? " " : "", options->items[i]);
@@ -99,7 +100,7 @@ static bool is_exempt(const char *option)
         "tracing:*", "tracing/*", "smpi/trace-call-*", "smpi/display-*", "smpi/list-leaks:*",
         "smpi/map:*", "smpi/pedantic:*", "debug/verbose-exit:*", "exception/cutpath:*"};
 
-    for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+    for (size_t i = 0; i < countof(patterns); i++) {
         if (fnmatch(patterns[i], option, 0) == 0)
             return true;
     }
@@ -111,7 +112,7 @@ static bool read_number(const char *text, double *number)
     static const char *const truths[] = {"no", "yes", "off", "on", "false", "true"};
     char *end;
 
-    for (size_t i = 0; i < sizeof truths / sizeof *truths; i++) {
+    for (size_t i = 0; i < countof(truths); i++) {
         if (strcmp(text, truths[i]) == 0) {
             *number = (double)(i % 2);
             return true;
@@ -139,7 +140,7 @@ static bool is_redundant(const char *option, const struct pcs_words *config)
     const size_t start = strcspn(option, ":") + 1;
     const char *usual = NULL;
 
-    for (size_t i = 0; i < sizeof of_smpirun / sizeof *of_smpirun && !usual; i++)
+    for (size_t i = 0; i < countof(of_smpirun) && !usual; i++)
         usual = strncmp(option, of_smpirun[i], start) == 0 ? of_smpirun[i] : NULL;
     for (int i = 0; i < config->items_n && !usual; i++)
         usual = strncmp(option, config->items[i], start) == 0 ? config->items[i] : NULL;
@@ -149,7 +150,7 @@ static bool is_redundant(const char *option, const struct pcs_words *config)
 char *pcs_simgrid_options_join_effective(const struct pcs_words *options,
                                          const struct pcs_words *config)
 {
-    struct pcs_words effective = {0};
+    struct pcs_words effective = {};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!is_exempt(options->items[i]) && !is_redundant(options->items[i], config))
@@ -163,7 +164,7 @@ char *pcs_simgrid_options_join_effective(const struct pcs_words *options,
 char *pcs_simgrid_options_join_stored(const struct pcs_words *options,
                                       const struct pcs_words *config)
 {
-    struct pcs_words others = {0};
+    struct pcs_words others = {};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!value_if_named(options->items[i], "smpi/simulate-computation") &&

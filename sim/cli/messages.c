@@ -28,9 +28,8 @@ static void print_progress(const void *noun, const struct pcs_progress_status *s
     pcs_progress_line_write(status, noun, isatty(STDERR_FILENO), stderr);
 }
 
-static void erase_progress(const void *noun)
+static void erase_progress(const void *)
 {
-    (void)noun;
     if (isatty(STDERR_FILENO))
         pcs_progress_line_erase(stderr);
 }

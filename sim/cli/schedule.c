@@ -146,13 +146,12 @@ static int check_file(const struct schedule_options *values, const char *operand
     return PCS_EXIT_GOOD;
 }
 
-static int run(void *parsed, int operands_n, char **operands)
+static int run(void *parsed, int, char **operands)
 {
     const struct schedule_options *values = parsed;
     const enum pcoll_schedule_kind kind = pcoll_schedule_find(operands[0]);
     uint64_t bytes = 0;
 
-    (void)operands_n;
     if (pcs_size_option(usage(), "--bytes", values->bytes ? values->bytes : DEFAULT_BYTES, &bytes))
         return PCS_EXIT_BAD;
     return kind == PCOLL_SCHEDULE_LAST ? check_file(values, operands[0], bytes)

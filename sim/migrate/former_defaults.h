@@ -5,8 +5,6 @@
 #ifndef PCS_MIGRATE_FORMER_DEFAULTS_H
 #define PCS_MIGRATE_FORMER_DEFAULTS_H
 
-#include <stdbool.h>
-
 #include "sim/base/yaml/yaml.h"
 
 /** A set has one bit for each of so many keys. */

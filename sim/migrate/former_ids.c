@@ -1,5 +1,6 @@
 #include "sim/migrate/former_ids.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -11,7 +12,7 @@
 #define DRAWN "  drawn: "
 #define ARRIVALS "  arrivals: "
 
-_Static_assert(PCS_MODEL_RELEASE == 20000, "The previous model needs a row in this table.");
+static_assert(PCS_MODEL_RELEASE == 20000, "The previous model needs a row in this table.");
 
 const struct pcs_former_ids pcs_former_ids[] = {
     {.format = "1"},
@@ -40,7 +41,7 @@ static void drop_former_defaults(char *text)
     static const char *const parts[] = {"  in_place: false\n", "  lead_in: 0\n",
                                         "  skip_times: false\n", ", copies: shifted"};
 
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+    for (size_t i = 0; i < countof(parts); i++) {
         const size_t length = strlen(parts[i]);
         for (char *at = text; (at = strstr(at, parts[i]));)
             memmove(at, at + length, strlen(at + length) + 1);
@@ -50,7 +51,7 @@ static void drop_former_defaults(char *text)
 /* They wrote no format, and 5e+01% for 50%. */
 char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
 {
-    struct pcs_string former = {0};
+    struct pcs_string former = {};
     const char *drawn = NULL;
     char *rest;
 

@@ -5,8 +5,6 @@
 #ifndef PCS_MIGRATE_FORMER_IDS_H
 #define PCS_MIGRATE_FORMER_IDS_H
 
-#include <stdbool.h>
-
 struct pcs_former_ids {
     const char *format;     /**< of a sweep that states none; NULL ends the table */
     bool has_candidates;    /**< a quorum has the keys `candidates` and `trigger` */

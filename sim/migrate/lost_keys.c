@@ -2,6 +2,7 @@
 
 #include <fnmatch.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -82,7 +83,7 @@ static void print_keys(const struct pcs_node *stated, const struct pcs_node *sto
                 {"platform.ranks_per_node", has_nodes},
                 {"platform.scale", number_at(stated, "platform.scale") > 1}};
 
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         const struct pcs_node *value = pcs_node_at(stated, keys[i].path);
         if (value && keys[i].had_effect && !pcs_node_at(stored, keys[i].path))
             print_key(keys[i].path, value, lines);
@@ -92,7 +93,7 @@ static void print_keys(const struct pcs_node *stated, const struct pcs_node *sto
 int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
                           struct pcs_node *stored, struct pcs_error *error)
 {
-    struct pcs_string lines = {0};
+    struct pcs_string lines = {};
 
     print_keys(stated, stored, &lines);
     const struct pcs_node *keys =
@@ -109,7 +110,7 @@ int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
                       struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
     const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, folder);
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
 
     if (!pcs_yaml_find(scenario, "platform.file"))
         return 0;

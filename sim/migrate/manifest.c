@@ -76,7 +76,7 @@ void pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
 
 static void add_options_of(const char *line, struct pcs_words *options)
 {
-    struct pcs_string word = {0};
+    struct pcs_string word = {};
 
     for (const char *at = line; (at = strstr(at, PREFIX));) {
         at += strlen(PREFIX);
@@ -90,7 +90,7 @@ static void add_options_of(const char *line, struct pcs_words *options)
 static int add_effective(const char *folder, const struct pcs_words *options,
                          struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_words config = {0};
+    struct pcs_words config = {};
     char *text = pcs_simgrid_options_join_stored(options, &config);
     int rc = 0;
 
@@ -110,7 +110,7 @@ static int add_effective(const char *folder, const struct pcs_words *options,
 int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *manifest,
                                struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_words options = {0};
+    struct pcs_words options = {};
 
     if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY))
         return 0;

@@ -7,7 +7,6 @@
 #ifndef PCS_SCENARIO_DATA_CACHE_H
 #define PCS_SCENARIO_DATA_CACHE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

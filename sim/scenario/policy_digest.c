@@ -92,7 +92,7 @@ static void search_line(struct search *search, const char *line)
 
 static void search_file(struct search *search, const char *path, bool is_program)
 {
-    char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){0}), *rest = NULL;
+    char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){}), *rest = NULL;
     const bool is_script =
         text && (is_program ? strncmp(text, "#!", 2) == 0 : has_name(path, SCRIPTS));
 
@@ -106,7 +106,7 @@ static void search_file(struct search *search, const char *path, bool is_program
 
 char *pcs_policy_sha256(const char *path)
 {
-    struct search search = {.depth = 0};
+    struct search search = {};
     SHA2_CTX sha;
 
     add_file(&search, path);

@@ -32,7 +32,7 @@ static const char *store(const struct pcs_words *options, struct pcs_place place
 
 static const char *read_options(const struct pcs_node *node, void *field)
 {
-    struct pcs_words options = {0};
+    struct pcs_words options = {};
     const char *wrong = NULL;
 
     if (!pcs_simgrid_options_add(&options, node->text))

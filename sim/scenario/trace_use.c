@@ -95,7 +95,7 @@ static void describe(struct extent extent, const char *things, struct pcs_string
 
 static void add_note(const struct pcs_trace_part *part, struct pcs_words *notes)
 {
-    struct pcs_string used = {0};
+    struct pcs_string used = {};
 
     describe(part->ranks, "ranks", &used);
     describe(part->steps, "steps", &used);
@@ -130,8 +130,8 @@ void pcs_trace_use_finish(struct pcs_trace_use *use, struct pcs_words *notes)
 
 void pcs_trace_use_tell(struct pcs_scenario *scenario)
 {
-    struct pcs_trace_use use = {.parts = NULL};
-    struct pcs_words notes = {.items = NULL};
+    struct pcs_trace_use use = {};
+    struct pcs_words notes = {};
 
     pcs_trace_use_add(&use, scenario);
     pcs_trace_use_finish(&use, &notes);

@@ -4,7 +4,6 @@
 #ifndef PCS_SWEEP_PREVIOUS_TABLE_H
 #define PCS_SWEEP_PREVIOUS_TABLE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "sim/base/text/dictionary.h"

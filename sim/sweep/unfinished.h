@@ -5,7 +5,6 @@
 #ifndef PCS_SWEEP_UNFINISHED_H
 #define PCS_SWEEP_UNFINISHED_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "sim/base/text/error.h"

@@ -8,9 +8,8 @@
 #include "sim/base/text/quantity.h"
 #include "sim/scenario/keys/key.h"
 
-static const char *item(const void *values, int i, const char *key)
+static const char *item(const void *values, int i, const char *)
 {
-    (void)key;
     return ((const char *const *)values)[i];
 }
 

@@ -12,7 +12,7 @@
 
 Test(string, grows_through_every_length)
 {
-    struct pcs_string string = {0};
+    struct pcs_string string = {};
 
     cr_expect(eq(chr, *pcs_string_text(&string), '\0'));
     for (size_t length = 1; length <= 3000; length++) {

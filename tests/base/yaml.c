@@ -3,6 +3,7 @@
  */
 #include "sim/base/yaml/yaml.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include <criterion/criterion.h>
@@ -13,7 +14,7 @@
 
 static void expect_same(const char *text, const char *expanded)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error error;
     const struct pcs_node *a = pcs_document_parse(&document, "text", text, &error);
     const struct pcs_node *b = pcs_document_parse(&document, "expanded", expanded, &error);
@@ -25,7 +26,7 @@ static void expect_same(const char *text, const char *expanded)
 /** @param message  a part of the refusal, or "accepted" */
 static void expect_outcome(const char *text, const char *message)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error error;
     const char *got = pcs_document_parse(&document, "text", text, &error) ? "accepted" : error.text;
 
@@ -38,7 +39,7 @@ static void expect_repeated(const char *start, const char *item, int n, const ch
                             const char *message)
 {
     const char *number = strstr(item, "%d");
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
     pcs_string_add(&text, "%s", start);
     for (int i = 0; i < n; i++) {
@@ -72,7 +73,7 @@ Test(yaml, merges)
 
 Test(yaml, a_merge_keeps_quotes)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error error;
     const struct pcs_node *root =
         pcs_document_parse(&document, "text", "<<: {quoted: 'null', plain: null}", &error);
@@ -125,7 +126,7 @@ static void add_random_value(gsl_rng *rng, int levels, struct pcs_string *text)
     }
     const bool is_list = gsl_rng_uniform(rng) < 0.3;
     pcs_string_add(text, "%s%c", anchors[gsl_rng_uniform_int(rng, 7)], is_list ? '[' : '{');
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         if (gsl_rng_uniform(rng) < 0.6)
             continue;
         pcs_string_add(text, "%s", is_list ? "" : keys[i]);
@@ -138,7 +139,7 @@ static void add_random_value(gsl_rng *rng, int levels, struct pcs_string *text)
 Test(yaml, random_documents)
 {
     gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
     gsl_rng_set(rng, 1);
     for (int i = 0; i < 5000; i++) {

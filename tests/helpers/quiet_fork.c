@@ -50,8 +50,7 @@ static void wait_until_others_sleep(void)
 }
 
 /* Only the runner calls this hook, so the forks of a test are not affected. */
-ReportHook(PRE_ALL)(struct criterion_test_set *tests)
+ReportHook(PRE_ALL)(struct criterion_test_set *)
 {
-    (void)tests;
     pthread_atfork(wait_until_others_sleep, NULL, NULL);
 }

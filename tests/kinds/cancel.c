@@ -2,6 +2,7 @@
  * collective.cancel against the closed form of K-sync SGD, and against runs without it.
  */
 #include <math.h>
+#include <stdcountof.h>
 
 #include "tests/helpers/run.h"
 
@@ -13,7 +14,7 @@
 Test(cancel, a_step_takes_the_kth_of_the_compute_times)
 {
     const int steps = 2000, quorums[] = {1, 4, 6};
-    for (size_t i = 0; i < sizeof quorums / sizeof *quorums; i++) {
+    for (size_t i = 0; i < countof(quorums); i++) {
         double mean_s = 0, variance = 0;
         for (int rate = 8; rate > 8 - quorums[i]; rate--) {
             mean_s += 1.0 / rate;

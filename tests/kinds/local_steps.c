@@ -2,6 +2,7 @@
  * Partial kinds with collective.every, against the blocking kinds and against their definition.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "tests/helpers/run.h"
@@ -22,7 +23,7 @@ Test(local_steps, a_quorum_of_all_ranks_trains_like_the_blocking_kinds)
         {ALL ", flush: false", "kind: sync"},
         {ALL ", average: weights", "kind: local-sgd"},
         {ALL ", average: weights, outer: {rate: 0.7, momentum: 0.9}", "kind: diloco"}};
-    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++)
+    for (size_t i = 0; i < countof(pairs); i++)
         expect_near(FIGURES(TRAINED, pairs[i][0]).training.loss,
                     FIGURES(TRAINED, pairs[i][1]).training.loss, 1e-13);
 }

@@ -27,7 +27,7 @@ static void check_recurrence(int ranks, bool is_in_place, double allreduce_s)
 {
     const struct run run = run_scenario(TIMED, ranks, is_in_place ? "true" : "false", allreduce_s);
     const double copy_s = is_in_place ? 0 : 0.064;
-    double return_s[RANKS_MAX] = {0}, end_s = 0;
+    double return_s[RANKS_MAX] = {}, end_s = 0;
 
     for (uint32_t step = 0; step < STEPS; step++) {
         double last_post_s = 0;
@@ -64,7 +64,7 @@ Test(pipelining, a_step_applies_the_mean_gradient_of_the_previous_one)
     const struct run run = run_scenario(TRAINED);
     const struct pcs_train_spec *train = &run.scenario.train;
     struct pcs_train_set *set = pcs_train_set_create(train, run.scenario.seed);
-    double weights[WEIGHTS], velocity[WEIGHTS] = {0}, previous[WEIGHTS] = {0};
+    double weights[WEIGHTS], velocity[WEIGHTS] = {}, previous[WEIGHTS] = {};
 
     cr_assert_eq(pcs_train_first_weights(set, weights), 0);
     for (uint32_t step = 0; step < STEPS; step++) {

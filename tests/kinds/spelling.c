@@ -4,6 +4,7 @@
 #include "sim/kinds/rules/spelling.h"
 
 #include <criterion/criterion.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #define RANKS 8
@@ -35,7 +36,7 @@ Test(spelling, sets_the_quorum_and_the_bounds)
         {"solo max_staleness=0", 8, 1, 0, 0},
         {"solo max_staleness=9 sync_period=4", 8, 1, 4, 3},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const struct pcoll_core_settings core = settings_of(cases[i].text);
         cr_expect_eq(core.drawn_n, cases[i].drawn, "%s", cases[i].text);
         cr_expect_eq(core.arrivals_n, cases[i].arrivals, "%s", cases[i].text);
@@ -74,7 +75,7 @@ Test(spelling, names_the_cause_of_an_error)
         {"solo max_staleness=1 late=drop", "no effect with late=drop"},
         {"solo next_step=newest", "expected own"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         char message[PCS_RULE_MESSAGE_SIZE] = "";
         struct pcs_rule rule;
         cr_expect_eq(pcs_rule_parse(cases[i][0], RANKS, &rule, message), -1, "%s", cases[i][0]);

@@ -4,6 +4,7 @@
  */
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "sim/machine/built_in.h"
@@ -72,11 +73,10 @@ static void ignore_wake_up(void *context, int actor, const void *note, double no
     (void)context, (void)actor, (void)note, (void)now_s;
 }
 
-static void note_end(void *context, const struct pcs_observed_message *m, int link, double now_s)
+static void note_end(void *context, const struct pcs_observed_message *m, int link, double)
 {
     struct experiment *e = context;
 
-    (void)now_s;
     e->worst_links[m->message->content.header.round] = pcs_network_link_name(e->network, link);
 }
 
@@ -150,7 +150,7 @@ Test(bursts, a_delayed_message_holds_up_those_behind_it)
                                         .host_places = 1,
                                         .meant_bytes = unscaled_bytes,
                                         .scale = 1});
-    for (size_t i = 0; i < sizeof expected_s / sizeof *expected_s; i++) {
+    for (size_t i = 0; i < countof(expected_s); i++) {
         cr_expect(epsilon_eq(dbl, e.delivered_s[i], expected_s[i], 1e-5), "message %zu", i);
         cr_expect(i == 0 || e.delivered_s[i] >= e.delivered_s[i - 1]);
     }

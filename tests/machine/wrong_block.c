@@ -29,7 +29,7 @@ static void disagree(void *argument, struct pcoll_host *host)
 {
     struct trial *trial = argument;
     const int rank = pcoll_host_rank(host);
-    const struct pcoll_costs ideal = {0};
+    const struct pcoll_costs ideal = {};
     const struct pcoll_spec spec = {
         .core = {.waits_for_all = true, .max_staleness = PCOLL_UNBOUNDED, .steps = ROUNDS},
         .schedule = rank == 0 ? PCOLL_RECURSIVE_DOUBLING : PCOLL_RING,

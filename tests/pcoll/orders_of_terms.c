@@ -3,6 +3,7 @@
  * orders.c, no round may start before its own terms allow it. A rank that never calls shows that
  * no round waits for more than they require.
  */
+#include <stdcountof.h>
 #include <stdio.h>
 
 #include <criterion/criterion.h>
@@ -167,7 +168,7 @@ static void add_rules(struct choices *choices, struct choice c)
 /* Of three drawn ranks, the last two both report to the first, so their order does not matter. */
 static struct choices all_choices(int ranks)
 {
-    struct choices choices = {0};
+    struct choices choices = {};
     for (int root = 0; root < ranks; root++) {
         add_rules(&choices, (struct choice){.m = 1, .drawn = {root}});
         for (int i = 1; i < ranks; i++)
@@ -183,7 +184,7 @@ static struct choices all_choices(int ranks)
 static void try_sequences(struct pcoll_world_settings s, int stride, bool keeps_old_signals)
 {
     const struct choices choices = all_choices(s.ranks);
-    struct plan plan = {0};
+    struct plan plan = {};
     int sequences_n = 1;
 
     for (uint32_t round = 0; round < s.core.steps; round++)
@@ -199,7 +200,7 @@ static void try_sequences(struct pcoll_world_settings s, int stride, bool keeps_
 static void try_variants(struct pcoll_world_settings plain, int stride)
 {
     struct pcoll_world_settings s[7];
-    for (size_t i = 0; i < sizeof s / sizeof *s; i++)
+    for (size_t i = 0; i < countof(s); i++)
         s[i] = plain;
     s[0].core.late = PCOLL_LATE_REPLACE;
     s[0].core.grace = ENOUGH;
@@ -211,7 +212,7 @@ static void try_variants(struct pcoll_world_settings plain, int stride)
     s[4].core.flush = true;
     s[5].newest_step = true;
     s[6].eager = false;
-    for (size_t i = 0; i < sizeof s / sizeof *s; i++)
+    for (size_t i = 0; i < countof(s); i++)
         try_sequences(s[i], stride, plain.ranks == 2);
 }
 
@@ -283,7 +284,7 @@ Test(terms_long, some_pairs_on_four_ranks)
         {1, 1, NONE, {2}},          {1, 2, FIRST, {3, 0}},        {2, 3, ENOUGH, {1, 3, 0}},
         {3, 4, NONE, {2, 1, 0, 3}}, {3, 4, ENOUGH, {0, 3, 1, 2}}, {3, 4, FIRST, {3, 2, 1, 0}},
     };
-    const size_t n = sizeof choices / sizeof *choices;
+    const size_t n = countof(choices);
     for (size_t i = 0; i < n * n; i++) {
         struct plan plan = {.of_round = {choices[i / n], choices[i % n]}};
         if (i / n != i % n)

@@ -7,15 +7,13 @@
 #include "tests/helpers/ranks.h"
 #include "tests/helpers/role_of.h"
 
-static struct pcoll_role draw_both(void *context, uint32_t round, int rank)
+static struct pcoll_role draw_both(void *, uint32_t, int rank)
 {
-    (void)context;
-    (void)round;
     return role_of(rank, (const int[]){0, 1}, 2);
 }
 
 /* Rank 0 starts timers of 3, 2 and 1 s in this order, and rank 1 arrives after all have ended. */
-static void run(void *argument, struct pcoll_host *host)
+static void run(void *, struct pcoll_host *host)
 {
     struct pcoll_spec spec = {.core = {.drawn_n = 2,
                                        .arrivals_n = 1,
@@ -31,8 +29,7 @@ static void run(void *argument, struct pcoll_host *host)
     struct pcoll_allreduce *collectives[3];
     struct pcoll_outcome outcome;
 
-    (void)argument;
-    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){0}, &engine), PCOLL_OK);
+    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){}, &engine), PCOLL_OK);
     for (int i = 0; i < 3; i++) {
         spec.grace_s = 3 - i;
         cr_assert_eq(pcoll_engine_add(engine, &spec, &collectives[i]), PCOLL_OK);

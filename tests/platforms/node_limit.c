@@ -3,6 +3,7 @@
  * measurements. With --verbose the test prints these figures.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <criterion/criterion.h>
@@ -28,7 +29,7 @@ static double latency_on_s(enum pcs_simulator machine, const char *platform, int
                            const char *rest)
 {
     struct pcs_scenario s = parse(platform, ranks, rest);
-    struct pcs_recorder recorder = {.context = NULL};
+    struct pcs_recorder recorder = {};
     struct pcs_error error;
     cr_assert(eq(int, pcs_simulate_on(machine, &s, &recorder, &error), PCS_OK), "%s", error.text);
     pcs_scenario_fini(&s);
@@ -58,7 +59,7 @@ Test(node_limit, an_exchange_gets_half_of_it_each_way)
          "node_bandwidth: 4GBps}",
          1},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         const double expected_s = RING_BYTES / (2e9 * cases[i].payload);
         cr_expect(epsilon_eq(dbl, latency_s(cases[i].platform, 8, RING) / expected_s, 1, 1e-3),
                   "%s", cases[i].platform);

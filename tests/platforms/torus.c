@@ -16,12 +16,11 @@ static int side_of(const struct pcs_layout *layout)
 }
 
 /* Link i of a dimension joins host i and its next neighbour. */
-static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
+static int lay_out(struct pcs_layout *layout, struct pcs_error *)
 {
     const struct pcs_links *links = pcs_links(layout->spec.links);
     const int side = side_of(layout);
 
-    (void)error;
     layout->hosts = side * side;
     layout->longest_route = 2 * (side / 2);
     layout->bisection_mb_per_s = 2.0 * side * links->mb_per_s;

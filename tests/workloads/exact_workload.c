@@ -2,6 +2,7 @@
  * Exact figures of delay models, against textbook values and against samples.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <criterion/criterion.h>
@@ -46,7 +47,7 @@ Test(exact, textbook_values)
         {SUM(EXPONENTIAL, NOISE), {NAN, NAN, NAN, NAN, NAN}},
     };
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct pcs_delay_spec spec = parse(cases[i].model);
         struct pcs_mixture mixture = pcs_marginal(&spec, RANKS, WORK_S);
         const struct pcs_moments moments =
@@ -89,7 +90,7 @@ Test(exact, agrees_with_samples)
          "/workloads/data/ucf101_frames_hist.csv'}"),
     };
 
-    for (size_t i = 0; i < sizeof models / sizeof *models; i++) {
+    for (size_t i = 0; i < countof(models); i++) {
         struct pcs_delay_spec spec = parse(models[i]);
         struct pcs_sample sample = {.spec = &spec, .purpose = PCS_PURPOSE_DELAY, .ranks = RANKS};
         const struct pcs_moments moments = pcs_marginal_moments(&spec, RANKS, 0, &(bool){false});

@@ -4,6 +4,7 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/text/growing_string.h"
@@ -68,7 +69,7 @@ Test(nested_text, errors_name_the_place_and_the_cause)
          "workload.delay.value.low is missing"},
         {DELAY("{distribution: bernoulli, probability: 1, value: [1s]}"), "or a delay model"}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+    for (size_t i = 0; i < countof(cases); i++)
         expect_refusal(cases[i][0], NULL, cases[i][1]);
 }
 
@@ -88,7 +89,7 @@ Test(nested_text, an_override_reaches_into_a_sum)
 /** @return a model of @p levels mappings, after @p start */
 static struct pcs_string nest(const char *start, int levels)
 {
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
     pcs_string_add(&text, "%s", start);
     for (int i = 1; i < levels; i++)
@@ -120,7 +121,7 @@ Test(nested_text, a_selection_that_matches_nothing_gets_a_notice)
          "workload.delay.of[1].steps matches none of the steps 0 to 63"},
         {OF_ONE("where, ranks: 3-9, steps: 63-"), NULL}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct pcs_scenario s;
         struct pcs_error error;
         cr_assert(
@@ -152,7 +153,7 @@ Test(nested_text, nodes_follow_the_platform)
          "0011223344556677"}};
 
     file_write("hosts", hosts, sizeof hosts - 1);
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct pcs_scenario s;
         struct pcs_error error;
         char text[512], nodes[32] = "";

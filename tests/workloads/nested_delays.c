@@ -7,6 +7,7 @@
 #include <criterion/new/assert.h>
 
 #include <math.h>
+#include <stdcountof.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_sort_double.h>
@@ -102,7 +103,7 @@ Test(nested, a_share_is_the_first_ranks_rounded_up)
         {WHERE("ranks: 7%", ONE_SECOND), 100, 7}, {WHERE("ranks: 0.1 %", ONE_SECOND), 4, 1},
         {WHERE("ranks: 100%", ONE_SECOND), 5, 5}, {WHERE("ranks: 0%", ONE_SECOND), 5, 0}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct drawn drawn;
         draw(&drawn, cases[i].text, cases[i].ranks, 1);
         for (int rank = 0; rank < cases[i].ranks; rank++)
@@ -206,7 +207,7 @@ Test(nested, correlated_keeps_the_distribution_from_the_first_step_on)
     enum { RANKS = 3000 };
 
     file_write("bins.csv", bins, sizeof bins - 1);
-    for (size_t i = 0; i < sizeof models / sizeof *models; i++) {
+    for (size_t i = 0; i < countof(models); i++) {
         struct drawn drawn;
         draw(&drawn, models[i], RANKS, 3);
         struct pcs_mixture exact = pcs_marginal(&drawn.spec.of[0], 1, 0);
@@ -240,7 +241,7 @@ Test(nested, a_value_is_drawn_anew_in_each_step)
                  {"{distribution: random-k, k: 2, value: " EXPONENTIAL "}", 0.5, 1.5},
                  {"{distribution: slow-rank, rank: 2, value: " EXPONENTIAL "}", 0.25, 1}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct drawn drawn;
         size_t n = 0;
         draw(&drawn, cases[i].text, 4, 60000);
@@ -297,7 +298,7 @@ Test(nested, exact_figures_agree_with_samples_or_are_unknown)
          "1s, 3s]}}",
          true}};
 
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct drawn drawn;
         bool lacks_memory = false;
         draw(&drawn, cases[i].text, 6, 19200);
@@ -326,11 +327,11 @@ Test(nested, the_draw_belongs_to_the_step_of_the_scenario)
                                          WHERE("steps: 3-4", ONE_SECOND)};
     static const uint32_t steps[] = {0, 0, 1, 4, 4, 4, 9};
 
-    for (size_t i = 0; i < sizeof models / sizeof *models; i++) {
+    for (size_t i = 0; i < countof(models); i++) {
         struct drawn drawn;
         draw(&drawn, models[i], 2, 10);
         struct pcs_delay *delay = pcs_delay_create(&drawn.spec, 7, PCS_PURPOSE_DELAY, 1, 2);
-        for (size_t k = 0; k < sizeof steps / sizeof *steps; k++)
+        for (size_t k = 0; k < countof(steps); k++)
             cr_expect(pcs_delay_draw(delay, steps[k], 0, 0) == at(&drawn, 1, steps[k]), "%s",
                       models[i]);
         pcs_delay_destroy(delay);

@@ -41,7 +41,7 @@ struct pcs_sample_mean pcs_sample_average(const struct pcs_sample *sample,
     const size_t batches_n = sample->steps < BATCHES ? sample->steps : BATCHES;
     const size_t length = sample->steps / batches_n;
     struct pcs_sample_mean mean = {0, NAN};
-    double batches[BATCHES] = {0};
+    double batches[BATCHES] = {};
 
     for (size_t step = 0; step < sample->steps; step++) {
         const double value = statistic(sample->draws + step * ranks, 1, ranks);

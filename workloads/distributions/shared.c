@@ -8,9 +8,8 @@
 
 enum { RANKS, STEPS };
 
-static const char *check(const struct pcs_delay_spec *spec, int ranks)
+static const char *check(const struct pcs_delay_spec *spec, int)
 {
-    (void)ranks;
     return pcs_delay_ties(&spec->of[0]) & (PCS_TIED_TO_RANK | PCS_TIED_TO_STEP)
                ? "the model inside shared depends on real ranks or steps, as where, trace, noise, "
                  "random-k, slow-rank, linear-skew, shifted, a replayed column and ranks: node do"

@@ -7,7 +7,6 @@
 #ifndef PCS_WORKLOADS_DISTRIBUTIONS_SUBSETS_H
 #define PCS_WORKLOADS_DISTRIBUTIONS_SUBSETS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "workloads/stream.h"

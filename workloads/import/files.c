@@ -65,7 +65,7 @@ static int add_directory(struct pcs_import *import, const char *directory, int d
                                ENTRIES_MAX);
     for (int i = 0; i < n && rc == 0; i++) {
         struct pcs_import_file *file = pcs_import_add_file(import, directory, entries[i]->d_name);
-        struct stat status = {0};
+        struct stat status = {};
         if ((stat(file->path, &status) < 0 || S_ISREG(status.st_mode)) &&
             may_be_log(entries[i]->d_name))
             continue;

@@ -3,6 +3,7 @@
  */
 #define _GNU_SOURCE /* memmem */
 #include <ctype.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -92,7 +93,7 @@ static const char *find_mark(const struct head *head, bool has_times)
 {
     const size_t length = head->length < HEAD_BYTES ? head->length : HEAD_BYTES;
 
-    for (size_t i = 0; i < sizeof unreadable / sizeof *unreadable; i++) {
+    for (size_t i = 0; i < countof(unreadable); i++) {
         const size_t size = strlen(unreadable[i].mark);
         const size_t searched = unreadable[i].place == AT_START && size < length ? size : length;
         if (!(has_times && unreadable[i].place == WITHOUT_TIMES) &&

@@ -59,7 +59,7 @@ static void add_gap(struct gaps *gaps, const struct numbered *sibling, long firs
 /* Every host is expected to have the same local ranks. */
 static void report_ranks(struct pcs_import *import, const int *ranks)
 {
-    struct gaps gaps = {0};
+    struct gaps gaps = {};
     long lowest = INT32_MAX, highest = 0;
     bool has_siblings = false;
 

@@ -125,7 +125,7 @@ static size_t ignore_pauses(struct sample *s)
 
 static struct moments find_moments(const struct sample *s)
 {
-    struct moments m = {0};
+    struct moments m = {};
 
     for (const struct step *step = s->steps; step < s->steps + s->n; step++) {
         if (step->is_ignored)

@@ -152,7 +152,7 @@ static void split_path(struct search *s, struct pcs_import_file *file,
 /* @return whether a rank has files of two kinds, of which one is a known time */
 static bool have_several_metrics(const struct search *s)
 {
-    struct pcs_dictionary ranks = {0};
+    struct pcs_dictionary ranks = {};
     enum pcs_log_role *roles = PCS_NEW(enum pcs_log_role, s->files_n);
     bool found = false;
 

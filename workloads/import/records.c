@@ -53,7 +53,7 @@ static void skip_value(struct records *r, enum pcs_json_token token)
 /* @param columns  that together name the rank; -1 where there is none */
 static bool repeats_a_rank(const struct pcs_sheet *sheet, const int columns[RANK_ROLES])
 {
-    struct pcs_dictionary seen = {0};
+    struct pcs_dictionary seen = {};
     size_t row = 0;
 
     for (; row < sheet->rows; row++) {

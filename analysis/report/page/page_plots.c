@@ -35,7 +35,7 @@ static void add_speed(struct pcs_page_plots *plots, const struct pcs_report *rep
 
 struct pcs_page_plots pcs_page_plots_choose(const struct pcs_report *report)
 {
-    struct pcs_page_plots plots = {.n = 0};
+    struct pcs_page_plots plots = {};
 
     if (report->groups_n > 1)
         add(&plots, "map", "Map of the speedups");

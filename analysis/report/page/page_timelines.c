@@ -66,7 +66,7 @@ static const struct pcs_run *find_baseline(const struct pcs_report *report,
 
 static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
 {
-    struct pcs_string shares = {0};
+    struct pcs_string shares = {};
 
     for (int i = 0; i < n; i++) {
         const struct pcs_metric *idle = pcs_metrics_find(&runs[i].run->metrics, "idle_fraction");
@@ -107,7 +107,7 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
                             const struct pcs_typical_steps *runs, int n, FILE *out)
 {
     const struct pcs_typical_steps *last = &runs[n - 1];
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
     if (group->members_n > 1)
         pcs_string_add(&text, "This is the most typical of %d runs. ", group->members_n);

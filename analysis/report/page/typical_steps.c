@@ -96,7 +96,7 @@ static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *er
 {
     const size_t n = pcs_typical_steps_n(typical->run);
     double *progress_s = calloc(n + 1, sizeof *progress_s);
-    struct whole_step step = {0};
+    struct whole_step step = {};
     struct pcs_run_trace trace;
 
     if (!progress_s)
@@ -224,7 +224,7 @@ static int read_window(struct pcs_typical_steps *typical, uint32_t first, double
     const size_t buckets = (size_t)typical->run->buckets;
     const double origin_s = typical->progress_s[first];
     const bool is_served = pcs_run_update_gradients(typical->run) > 0;
-    struct whole_step step = {0};
+    struct whole_step step = {};
     struct pcs_run_trace trace;
     int rc = pcs_run_steps_open(typical->run, &trace, error);
 

@@ -1,6 +1,7 @@
 #include "analysis/report/view/assumptions.h"
 
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "analysis/figure_text.h"
@@ -19,7 +20,7 @@ static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *tex
                  {"costs.round", 1, "to launch a round"},
                  {"costs.copy_in", 1e9, "to copy a gigabyte of gradients in"},
                  {"costs.copy_out", 1e9, "to copy one of results out"}};
-    const size_t all = sizeof costs / sizeof *costs;
+    const size_t all = countof(costs);
     char cost[PCS_FIGURE_TEXT_SIZE];
     size_t known = 0;
 
@@ -54,8 +55,8 @@ static void describe_costs(const struct pcs_run *run, struct pcs_string *text)
 /** Add each distinct remark on a network, and say for how many of the runs it holds. */
 static void add_network_remarks(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
-    struct pcs_dictionary remarks = {0};
-    struct pcs_string text = {0};
+    struct pcs_dictionary remarks = {};
+    struct pcs_string text = {};
     int *counts = PCS_NEW(int, report->runs_n);
 
     for (int i = 0; i < report->runs_n; i++) {
@@ -78,7 +79,7 @@ static void add_network_remarks(const struct pcs_report *report, struct pcs_dict
 void pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
     for (int i = 0; i < report->runs_n; i++) {
-        struct pcs_string text = {0};
+        struct pcs_string text = {};
         describe_costs(&report->runs[i], &text);
         if (text.length > 0)
             pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));

@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <math.h>
 
-_Static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each busy link");
+static_assert(PCS_BUSY_LINKS_MAX <= PCS_CONGESTION_ROWS_MAX, "a row for each busy link");
 
 #define ROUND_SPAN                                                                                 \
     "from its first call until the last rank has the sum. Waiting ends with the call or timer "    \

@@ -182,7 +182,7 @@ static bool read_styled(const char *text, struct pcs_cell_number *number)
     const char *start = text + (*text == '-' || *text == '+');
     int digits_n = 0;
 
-    *number = (struct pcs_cell_number){0};
+    *number = (struct pcs_cell_number){};
     const char *exponent = find_marks(start, number), *end = skip_exponent(exponent);
     for (const char *c = start; c < exponent; c++) {
         if (is_digit(*c)) {

@@ -4,7 +4,6 @@
 #ifndef PCS_TEXT_SHEET_CELL_H
 #define PCS_TEXT_SHEET_CELL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct pcs_cell_number {

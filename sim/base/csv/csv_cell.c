@@ -1,6 +1,5 @@
 #include "sim/base/csv/csv_cell.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

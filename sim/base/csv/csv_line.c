@@ -10,7 +10,7 @@
 static char find_separator(const char *line)
 {
     static const char separators[] = ",;\t";
-    int counts[3] = {0}, best = 0;
+    int counts[3] = {}, best = 0;
     bool is_quoted = false;
 
     for (const char *c = line; *c; c++) {

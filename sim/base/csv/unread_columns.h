@@ -5,8 +5,6 @@
 #ifndef PCS_TEXT_UNREAD_COLUMNS_H
 #define PCS_TEXT_UNREAD_COLUMNS_H
 
-#include <stdbool.h>
-
 #include "sim/base/text/growing_string.h"
 
 /** Starts zeroed. */

@@ -4,7 +4,6 @@
 #ifndef PCS_BASE_SYSTEM_GZIP_H
 #define PCS_BASE_SYSTEM_GZIP_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 struct pcs_gzip;

@@ -2,6 +2,7 @@
 
 #include <limits.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -136,7 +137,7 @@ struct pcs_memory_limit pcs_memory_available(void)
         {resource_limit(RLIMIT_DATA), "ulimit -d", true},
     };
     struct pcs_memory_limit tightest = limits[0];
-    for (size_t i = 1; i < sizeof limits / sizeof *limits; i++) {
+    for (size_t i = 1; i < countof(limits); i++) {
         if (limits[i].bytes < tightest.bytes)
             tightest = limits[i];
     }

@@ -11,7 +11,7 @@
 #include "sim/base/text/error.h"
 
 /* Other threads may still be running, and a stream may need memory, so neither is touched. */
-_Noreturn void pcs_exit_without_memory(void)
+[[noreturn]] void pcs_exit_without_memory(void)
 {
     static const char message[] = "pcollsim: out of memory" PCS_MEMORY_REMEDY "\n";
 

@@ -4,7 +4,6 @@
 #ifndef PCS_TEXT_COMPARE_H
 #define PCS_TEXT_COMPARE_H
 
-#include <stdbool.h>
 #include <string.h>
 
 static inline bool pcs_starts_with(const char *text, const char *start)

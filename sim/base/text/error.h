@@ -10,7 +10,7 @@
 #include "sim/base/text/failure.h"
 
 /** How something has ended: the same numbers as the exit codes of programs. */
-enum pcs_status {
+enum [[nodiscard]] pcs_status {
     PCS_OK = 0,
     PCS_FAILED = 1,    /**< it was tried, and has no result */
     PCS_BAD_INPUT = 2, /**< nothing was tried */

@@ -1,6 +1,7 @@
 #include "sim/base/text/failure.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 #include <string.h>
 
 static const char *const names[PCS_FAILURES] = {"run", "time-limit", "memory", "disk", "resources"};
@@ -46,7 +47,7 @@ enum pcs_failure pcs_failure_guess(const char *text)
                  {"Too many open files", PCS_FAILURE_RESOURCES},
                  {"temporarily unavailable", PCS_FAILURE_RESOURCES}};
 
-    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++) {
+    for (size_t i = 0; i < countof(signs); i++) {
         if (strstr(text, signs[i].words))
             return signs[i].failure;
     }

@@ -4,8 +4,6 @@
 #ifndef PCS_TEXT_FAILURE_H
 #define PCS_TEXT_FAILURE_H
 
-#include <stdbool.h>
-
 enum pcs_failure {
     PCS_FAILURE_RUN, /**< the scenario or the program, as far as is known */
     PCS_FAILURE_TIME_LIMIT,

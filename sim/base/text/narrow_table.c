@@ -219,7 +219,7 @@ static void add_to_title(const char *names, const char *values, struct pcs_strin
 
 static void print_title(const struct layout *layout, int row, FILE *out)
 {
-    struct pcs_string title = {0};
+    struct pcs_string title = {};
 
     for (int c = 0; c < layout->table->left_n; c++) {
         if (layout->columns[c].is_title)

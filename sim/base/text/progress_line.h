@@ -5,7 +5,6 @@
 #ifndef PCS_TEXT_PROGRESS_LINE_H
 #define PCS_TEXT_PROGRESS_LINE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct pcs_progress_status {

@@ -21,7 +21,7 @@ int pcs_text_width(const char *text, const char *end)
         if (((unsigned char)*text & 0xc0) == 0x80) /* This byte continues a character of UTF-8. */
             continue;
         if (!isascii(*text))
-            mbrtowc(&character, text, (size_t)(end - text), &(mbstate_t){0});
+            mbrtowc(&character, text, (size_t)(end - text), &(mbstate_t){});
         width += character && wcwidth(character) >= 0 ? wcwidth(character) : 1;
     }
     errno = earlier;

@@ -4,7 +4,6 @@
 #ifndef PCS_TEXT_WRAP_H
 #define PCS_TEXT_WRAP_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 /** The width of paragraphs and of the help, unless a terminal is narrower. */

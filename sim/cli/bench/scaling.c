@@ -1,6 +1,7 @@
 #include "sim/cli/bench/scaling.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/text/terminal.h"
@@ -94,7 +95,7 @@ static const struct command {
     {"smpi", "solo, 100 MB, 1 step", true, RUN("aries.yaml", 1024, 1, "--machine=smpi")},
 };
 /* NOLINTEND(bugprone-suspicious-missing-comma) */
-#define COMMANDS (sizeof commands / sizeof *commands)
+#define COMMANDS countof(commands)
 
 struct suite {
     const struct pcs_bench_scaling *request;
@@ -199,7 +200,7 @@ static void print_announcements(const struct suite *suite)
 
 static int write_files(const char *directory)
 {
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+    for (size_t i = 0; i < countof(files); i++) {
         FILE *out = pcs_file_in(directory, files[i].name, "we");
         const bool is_written = out && fputs(files[i].text, out) >= 0;
         if ((out && fclose(out) != 0) || !is_written) {

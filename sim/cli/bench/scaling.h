@@ -4,8 +4,6 @@
 #ifndef PCS_CLI_BENCH_SCALING_H
 #define PCS_CLI_BENCH_SCALING_H
 
-#include <stdbool.h>
-
 #include "sim/cli/bench/timing.h"
 
 struct pcs_bench_scaling {

@@ -16,7 +16,7 @@
    of these keys. */
 static bool is_scenario_file(const char *path, bool if_unreadable)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error ignored; /* It is reported when the file is loaded. */
 
     if (!pcs_path_is_file(path)) /* A pipe can be read only once. */
@@ -62,7 +62,7 @@ static int load(const char *path, const char *ranks, const struct pcs_option_lis
                 struct pcs_scenario *scenario)
 {
     struct pcs_error error;
-    struct pcs_words overrides = {0};
+    struct pcs_words overrides = {};
     bool is_sweep = false;
 
     if (ranks)

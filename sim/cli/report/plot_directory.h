@@ -8,7 +8,6 @@
 #ifndef PCS_CLI_REPORT_PLOT_DIRECTORY_H
 #define PCS_CLI_REPORT_PLOT_DIRECTORY_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "sim/base/system/path.h"

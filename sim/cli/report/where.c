@@ -1,5 +1,6 @@
 #include "sim/cli/report/where.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "analysis/labels/key_ending.h"
@@ -21,7 +22,7 @@ struct condition {
 /** @return the default of a key that applies to a stored scenario, which may omit it; or NULL */
 static const char *find_default(const struct pcs_yaml_keys *stored, const struct pcs_key *key)
 {
-    struct pcs_scenario deciding = {.ranks = 0};
+    struct pcs_scenario deciding = {};
 
     for (const struct pcs_key *other = pcs_keys(); other->path; other++) {
         const char *text = other->decides ? pcs_yaml_text(stored, other->path, "") : NULL;
@@ -51,9 +52,9 @@ static struct spellings value_of(const struct pcs_report *report, int i, const c
     const char *const texts[] = {pcs_report_key(run, path),
                                  pcs_yaml_text(&run->expanded, path, NULL),
                                  pcs_plain_text(&report->keys[i], path)};
-    struct spellings value = {.n = 0};
+    struct spellings value = {};
 
-    for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
+    for (size_t k = 0; k < countof(texts); k++) {
         if (texts[k] && *texts[k] && strcmp(texts[k], "~") != 0)
             value.texts[value.n++] = texts[k];
     }
@@ -123,7 +124,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 static bool matches(const char *key, const struct pcs_key *known, const char *text,
                     const struct pcs_node *wanted)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error ignored;
 
     if (wanted->kind == PCS_NODE_SCALAR &&
@@ -192,7 +193,7 @@ static int apply(const struct pcs_report *report, const struct pcs_dictionary *k
 
 int pcs_report_where(const struct pcs_report *report, bool *is_selected, struct pcs_error *error)
 {
-    struct pcs_dictionary keys = {0};
+    struct pcs_dictionary keys = {};
     int rc = 0;
 
     list_keys(report, &keys);

@@ -12,7 +12,7 @@ static bool has_default(const struct pcs_kind_row *row, const char *key, const c
 static struct pcs_amount default_amount(const struct pcs_kind_row *row, const char *key)
 {
     char value[PCS_KIND_SETTING_SIZE];
-    struct pcs_amount amount = {0};
+    struct pcs_amount amount = {};
     if (pcs_kind_setting(row, key, value))
         (void)pcs_amount_read(value, &amount);
     return amount;

@@ -1,6 +1,7 @@
 #include "sim/kinds/rules/spelling.h"
 
 #include <limits.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -33,7 +34,7 @@ bool pcs_rule_find_kind(const char *name, struct pcs_rule *rule)
 {
     static const enum pcs_kind kinds[] = {PCS_KIND_SYNC, PCS_KIND_SOLO, PCS_KIND_MAJORITY,
                                           PCS_KIND_QUORUM, PCS_KIND_BACKUP_WORKERS};
-    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+    for (size_t i = 0; i < countof(kinds); i++) {
         if (strcmp(name, pcs_kind_row(kinds[i])->name) == 0) {
             *rule = pcs_rule_of_kind(kinds[i]);
             return true;
@@ -126,9 +127,8 @@ static bool read_own_step(const char *value, struct pcs_rule *rule)
     return read_next_step(value, rule) && !rule->newest_step;
 }
 
-static bool read_result(const char *value, struct pcs_rule *rule)
+static bool read_result(const char *value, struct pcs_rule *)
 {
-    (void)rule;
     return strcmp(value, "in-order") == 0;
 }
 
@@ -162,7 +162,7 @@ static const struct key library_keys[] = {
 
 static const struct key *variant_of(const struct key *key, bool is_for_library)
 {
-    for (size_t i = 0; is_for_library && i < sizeof library_keys / sizeof *library_keys; i++) {
+    for (size_t i = 0; is_for_library && i < countof(library_keys); i++) {
         if (strcmp(library_keys[i].name, key->name) == 0)
             return &library_keys[i];
     }
@@ -172,7 +172,7 @@ static const struct key *variant_of(const struct key *key, bool is_for_library)
 static const struct key *find_key(const struct pcs_rule_setting *setting)
 {
     const size_t length = (size_t)setting->key_length;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+    for (size_t i = 0; i < countof(keys); i++) {
         if (strlen(keys[i].name) == length && memcmp(keys[i].name, setting->key, length) == 0)
             return &keys[i];
     }
@@ -242,7 +242,7 @@ bool pcs_rule_gets_sync_period(const struct pcs_rule *rule)
 static int parse(const char *text, int ranks, bool is_for_library, struct pcs_rule *rule,
                  char message[PCS_RULE_MESSAGE_SIZE])
 {
-    struct pcs_rule_setting setting = {0};
+    struct pcs_rule_setting setting = {};
     unsigned seen = 0;
 
     while (pcs_rule_next_setting(text, &setting)) {

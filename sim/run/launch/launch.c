@@ -191,7 +191,7 @@ enum pcs_status pcs_launch(const struct pcs_launch *launch, const struct pcs_sce
     char *folder = pcs_temporary_folder(error);
     char *line = folder ? launch->line(&copy) : NULL;
     if (folder && !line)
-        fail(error, launch->launcher);
+        (void)fail(error, launch->launcher);
     else if (folder && launch->write_files(&copy, folder, error) == 0)
         status = run_line(launch->launcher, scenario, line, folder, recorder, error);
     if (folder)

@@ -215,7 +215,7 @@ int main(int argc, char *argv[])
     if (created != PCOLL_OK)
         fprintf(stderr, "%s\n", pcoll_status_text(created));
     else if (argc != 3)
-        refuse(host, "usage: mpiexec -n P pcollsim-rank-... SCENARIO RECORDING");
+        (void)refuse(host, "usage: mpiexec -n P pcollsim-rank-... SCENARIO RECORDING");
     else
         status = run_file(host, argv[1], argv[2]);
     pcs_mpi_host_destroy(host);

@@ -30,7 +30,7 @@ static struct pcs_manifest read_manifest(const char *folder)
     struct pcs_manifest manifest;
     struct pcs_error ignored;
 
-    pcs_manifest_read(folder, &manifest, &ignored);
+    (void)pcs_manifest_read(folder, &manifest, &ignored);
     return manifest;
 }
 

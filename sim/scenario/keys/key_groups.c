@@ -234,7 +234,7 @@ static int by_period(const void *a, const void *b)
 /* A lower level is left out if no group size below the number of ranks is near it. */
 static struct pcs_levels nearest_levels(struct pcs_levels given, int ranks)
 {
-    struct pcs_levels nearest = {.n = 0};
+    struct pcs_levels nearest = {};
     struct pcoll_level below = {.period = 0, .size = 1};
 
     qsort(given.at, (size_t)given.n, sizeof *given.at, by_period);

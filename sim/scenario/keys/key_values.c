@@ -1,6 +1,7 @@
 /*
  * Comparing the values of keys. The table of keys drives it, so new keys are covered as well.
  */
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -36,7 +37,7 @@ bool pcs_key_has_default(const struct pcs_key *key, const struct pcs_scenario *s
 {
     char value[PCS_KIND_SETTING_SIZE];
 
-    for (size_t i = 0; i < sizeof key->special / sizeof *key->special; i++) {
+    for (size_t i = 0; i < countof(key->special); i++) {
         if (key->special[i].value && pcs_scenario_meets(scenario, key->special[i].when))
             return true;
     }

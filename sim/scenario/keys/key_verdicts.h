@@ -4,8 +4,6 @@
 #ifndef PCS_SCENARIO_KEYS_KEY_VERDICTS_H
 #define PCS_SCENARIO_KEYS_KEY_VERDICTS_H
 
-#include <stdbool.h>
-
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/notice.h"
 

@@ -4,8 +4,6 @@
 #ifndef PCS_SCENARIO_NETWORK_CLUSTER_FILE_H
 #define PCS_SCENARIO_NETWORK_CLUSTER_FILE_H
 
-#include <stdbool.h>
-
 /** @return whether the name ends in .yaml or .yml */
 bool pcs_cluster_has_spec_extension(const char *name);
 

@@ -24,7 +24,7 @@ static char *specs_folder(void)
 void pcs_cluster_list_presets(struct pcs_words *names)
 {
     char *folder = specs_folder();
-    glob_t found = {0};
+    glob_t found = {};
 
     pcs_installed_yaml(folder, "*", &found);
     for (size_t i = 0; i < found.gl_pathc; i++) {
@@ -58,7 +58,7 @@ static enum match match(const char *typed, const char *name)
 /** @param best  set to how well the best preset matches. If several do, the result is @p typed. */
 static char *find_preset(const char *typed, enum match *best)
 {
-    struct pcs_words presets = {0};
+    struct pcs_words presets = {};
     const char *name = typed;
 
     *best = NO_MATCH;

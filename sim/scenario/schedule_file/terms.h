@@ -7,7 +7,6 @@
 #ifndef PCS_SCHEDULE_FILE_TERMS_H
 #define PCS_SCHEDULE_FILE_TERMS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PCS_NO_TERM (-1)

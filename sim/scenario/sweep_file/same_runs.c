@@ -37,7 +37,7 @@ static bool meets_option(const struct pcs_sweep *sweep, int axis)
 static bool is_new(const struct pcs_sweep *sweep, uint64_t index, struct pcs_dictionary *seen)
 {
     const int seen_n = seen->n;
-    struct pcs_string together = {0};
+    struct pcs_string together = {};
 
     pcs_string_add(&together, "with options:");
     for (int axis = 0; axis < sweep->axes_n; axis++) {
@@ -101,7 +101,7 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
                              .cache = sweep->cache,
                              .former_defaults = pcs_former_defaults_of_stored_sweep(
                                  pcs_sweep_has_former_meanings(sweep))};
-    struct pcs_dictionary seen = {0};
+    struct pcs_dictionary seen = {};
 
     if (strlen(text) > PCS_YAML_BYTES_MAX)
         return pcs_error_set(error, "a single file would be too large to read");

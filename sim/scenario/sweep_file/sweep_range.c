@@ -1,6 +1,7 @@
 #include "sim/scenario/sweep_file/sweep_range.h"
 
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -44,7 +45,7 @@ static int read_range(const struct pcs_node *node, struct range *range, struct p
             "%s: a mapping; expected a list of values, {from, to, step} or {from, to, factor}",
             node->key->text);
     range->is_geometric = factor;
-    for (size_t i = 0; i < sizeof sorts / sizeof *sorts; i++) {
+    for (size_t i = 0; i < countof(sorts); i++) {
         parse_function *parse = sorts[i].parse, *parse_by = factor ? pcs_quantity_number : parse;
         range->unit = sorts[i].unit;
         if (!parse(from->text, &range->from) && !parse(to->text, &range->to) &&

@@ -1,6 +1,7 @@
 /*
  * Who averages with whom, and the keys that say so.
  */
+#include <stdcountof.h>
 #include <string.h>
 
 #include <criterion/criterion.h>
@@ -95,7 +96,7 @@ Test(grouping, misfits_name_the_nearest_values)
         {64, LEVELS "1x1/2x2/3x3/4x4/5x5/6x6/7x7/8x8/9x9", "too many levels"},
         {8, "backup-workers, result: in-order", "expected cumulative, or next_step: own"},
     };
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+    for (size_t i = 0; i < countof(cases); i++) {
         struct pcs_scenario scenario;
         struct pcs_error error;
         cr_assert_eq(parse(cases[i].ranks, cases[i].kind, &scenario, &error), -1, "%s",

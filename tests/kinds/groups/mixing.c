@@ -19,7 +19,7 @@ static void mix(void *argument, struct pcoll_host *host)
     for (int i = 0; i < WEIGHTS; i++)
         weights[i] = pcoll_host_rank(host) + i;
     spec.first_weights = weights;
-    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){0}, &engine), PCOLL_OK);
+    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){}, &engine), PCOLL_OK);
     cr_assert_eq(pcoll_engine_add(engine, &spec, &collective), PCOLL_OK);
     cr_assert_eq(pcoll_engine_start(engine), PCOLL_OK);
     for (uint32_t round = 0; round < spec.core.steps; round++) {

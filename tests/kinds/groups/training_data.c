@@ -30,7 +30,7 @@ enum pcoll_status print_note(struct pcs_training_board *board, const struct pcs_
     print_vector(first);
     print_vector(note->weights);
     for (int i = 0; i <= WEIGHTS; i++) {
-        double probe[WEIGHTS + 1] = {0}, gradient[WEIGHTS];
+        double probe[WEIGHTS + 1] = {}, gradient[WEIGHTS];
         probe[i] = 1;
         if (pcs_train_gradient(pcs_training_board_set(board), probe, note->step, note->rank, RANKS,
                                gradient) != 0)
@@ -43,8 +43,8 @@ enum pcoll_status print_note(struct pcs_training_board *board, const struct pcs_
 
 int main(int argc, char **argv)
 {
-    struct pcs_scenario scenario = {.name = NULL};
-    struct pcs_recorder recorder = {.context = NULL};
+    struct pcs_scenario scenario = {};
+    struct pcs_recorder recorder = {};
     struct pcs_error error = {.text = "expected a scenario with 4 ranks and 5 weights"};
     const bool has_run = argc == 2 && pcs_scenario_load(argv[1], NULL, 0, &scenario, &error) == 0 &&
                          scenario.ranks == RANKS &&

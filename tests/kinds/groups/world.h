@@ -5,8 +5,6 @@
 #ifndef TESTS_GROUPS_WORLD_H
 #define TESTS_GROUPS_WORLD_H
 
-#include <stdbool.h>
-
 #include "sim/pcoll/group/grouping.h"
 
 enum { RANKS_MAX = 64, ROUNDS_MAX = 12, DISTANCES_MAX = 6, PARTITIONS_MAX = 7 };

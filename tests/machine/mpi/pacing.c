@@ -4,6 +4,7 @@
  */
 #include <errno.h>
 #include <pthread.h>
+#include <stdcountof.h>
 #include <stdio.h>
 #include <time.h>
 
@@ -65,9 +66,8 @@ int __wrap_pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mu
 }
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
 
-int MPI_Start(MPI_Request *request)
+int MPI_Start(MPI_Request *)
 {
-    (void)request;
     return MPI_SUCCESS;
 }
 
@@ -141,7 +141,7 @@ int main(int argc, char *argv[])
     for (int role = 0; role < 4; role++) {
         const bool is_helper = role & 1, is_sender = role & 2;
         struct pcoll_mail *mail = pcoll_mail_create(host, is_helper);
-        for (size_t i = 0; i < sizeof transports / sizeof *transports; i++)
+        for (size_t i = 0; i < countof(transports); i++)
             failures += !is_paced_well(mail, is_sender, transports[i]);
         pcoll_mail_destroy(mail);
     }

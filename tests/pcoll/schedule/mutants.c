@@ -199,11 +199,11 @@ static void sum_on_rank(void *argument, struct pcoll_host *host)
     int64_t *in = calloc(3 * n, sizeof *in), *out = in + n, *total = out + n;
     struct pcoll_engine *engine = NULL;
     struct pcoll_allreduce *collective = NULL;
-    struct pcoll_outcome outcome = {0};
+    struct pcoll_outcome outcome = {};
 
     for (size_t i = 0; i < n; i++)
         in[i] = value_of(rank, i);
-    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){0}, &engine), PCOLL_OK);
+    cr_assert_eq(pcoll_engine_create(host, &(struct pcoll_costs){}, &engine), PCOLL_OK);
     cr_assert_eq(pcoll_engine_add(engine, &t->spec, &collective), PCOLL_OK);
     cr_assert_eq(pcoll_engine_start(engine), PCOLL_OK);
     for (int step = 0; step <= STEPS; step++) {
@@ -266,7 +266,7 @@ Test(mutants, are_refused_or_exact)
 {
     static const char *const causes[] = {"doubled", "missing", "deadlock", "unmatched", "expected"};
     gsl_rng *rng = gsl_rng_alloc(gsl_rng_mt19937);
-    int refused[5] = {0}, accepted = 0;
+    int refused[5] = {}, accepted = 0;
 
     for (unsigned long seed = 1; seed <= MUTANTS; seed++) {
         gsl_rng_set(rng, seed);

@@ -146,7 +146,7 @@ Test(swing, a_block_that_two_steps_could_carry_goes_in_the_later_one)
 {
     for (int ranks = 2; ranks <= 130; ranks += 2) {
         struct pcoll_schedule *schedule = create(0, ranks, (size_t)ranks);
-        size_t blocks[STEPS_MAX] = {0};
+        size_t blocks[STEPS_MAX] = {};
         int marks[130];
         for (int step = 0; step < steps_of(ranks); step++)
             mark(partner_of(0, step, ranks), step + 1, ranks, step, marks);

@@ -16,9 +16,8 @@
 #define FORMS (PCOLL_RESIDUAL_DENSE + 1)
 
 /* A residual needs its host only to report a failed allocation. */
-void pcoll_host_abort(struct pcoll_host *host, const char *why)
+void pcoll_host_abort(struct pcoll_host *, const char *why)
 {
-    (void)host;
     cr_log_error("%s", why);
     abort();
 }
@@ -87,7 +86,7 @@ Test(residual, all_forms_agree)
         for (int form = 0; form < FORMS; form++)
             pcoll_residual_init(&residuals[form], NULL, seed % N, (enum pcoll_residual_form)form);
         for (uint32_t step = 0; step < 20; step++) {
-            struct observation seen[FORMS] = {0};
+            struct observation seen[FORMS] = {};
             for (int form = 0; form < FORMS; form++) {
                 take_step(&residuals[form], seed, step, &seen[form]);
                 if (!has_same_bits(&seen[form], &seen[0]))

@@ -6,6 +6,7 @@
  *   PCS_ROUNDS_RANKS=2048  gives all jobs this size
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +15,7 @@
 
 #include "tests/run/rounds/jobs.h"
 
-#define PICK(rng, array) (array)[gsl_rng_uniform_int(rng, sizeof(array) / sizeof *(array))]
+#define PICK(rng, array) (array)[gsl_rng_uniform_int(rng, countof(array))]
 #define TEXT_SIZE 1024
 
 static const char *const platforms[] = {
@@ -166,7 +167,7 @@ static void run_job(int seed, struct tally *tally, struct tally *pipelined)
     if (getenv("PCS_ROUNDS_JOBS"))
         printf("%s\n  sync: %.4g s per step, error %.2f %%\n", text, sync.messages.step_s,
                100 * (sync.rounds.step_s / sync.messages.step_s - 1));
-    const size_t rules_n = sizeof rules / sizeof *rules, first = gsl_rng_uniform_int(rng, rules_n);
+    const size_t rules_n = countof(rules), first = gsl_rng_uniform_int(rng, rules_n);
     for (size_t i = 0; i < 3; i++) {
         const char *name = rules[(first + 6 * i) % rules_n];
         const struct outcome rule = run_both(text, name, compute_s);
@@ -195,7 +196,7 @@ static void judge(const char *name, struct tally t, int least)
 Test(agreement, accepted_gains_are_within_half_a_point)
 {
     const int first = setting("PCS_ROUNDS_SEED", 1), jobs = setting("PCS_ROUNDS_JOBS", 40);
-    struct tally others = {0}, pipelined = {0};
+    struct tally others = {}, pipelined = {};
     for (int seed = first; seed < first + jobs; seed++)
         run_job(seed, &others, &pipelined);
     judge("rules", others, jobs);

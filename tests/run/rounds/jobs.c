@@ -42,7 +42,7 @@ static void add_row(void *context, const struct pcs_trace_row *row)
 
 struct pcs_rounds_totals run_by_messages(const struct pcs_scenario *scenario)
 {
-    struct pcs_rounds_totals sums = {0};
+    struct pcs_rounds_totals sums = {};
     struct pcs_recorder recorder = {.context = &sums,
                                     .row = add_row,
                                     .wants = {[PCS_FILE_STEPS] = true, [PCS_FILE_ROUNDS] = true}};
@@ -60,9 +60,9 @@ struct pcs_rounds_totals run_by_messages(const struct pcs_scenario *scenario)
 struct pcs_rounds_totals run_by_rounds(const struct pcs_scenario *scenario,
                                        struct pcs_rounds_bounds *bounds)
 {
-    struct pcs_rounds_work work = {.work_s = NULL};
+    struct pcs_rounds_work work = {};
     struct pcs_rounds_calibration *calibration = NULL;
-    struct pcs_rounds_totals totals = {0};
+    struct pcs_rounds_totals totals = {};
     struct pcs_error error;
     cr_assert(pcs_rounds_find_unsupported(scenario) == NULL);
     cr_assert(pcs_rounds_work_draw(scenario, NULL, &work, &error) == PCS_OK);

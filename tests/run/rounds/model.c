@@ -2,6 +2,7 @@
  * The direct interface of the round-level model: outputs, validity and estimates.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include <criterion/criterion.h>
@@ -45,7 +46,7 @@ static void tear_down(struct fixture *f)
 
 static struct pcs_rounds_totals simulate(struct fixture *f)
 {
-    struct pcs_rounds_totals totals = {0};
+    struct pcs_rounds_totals totals = {};
     cr_assert(pcs_rounds_simulate(&f->run, &totals, &f->error) == PCS_OK, "%s", f->error.text);
     return totals;
 }
@@ -144,9 +145,9 @@ Test(model, the_estimate_counts_the_messages)
 {
     const char *const rules[] = {"kind=sync", "kind=local-sgd schedule=ring",
                                  "kind=quorum arrivals=80%", "kind=solo buckets=4"};
-    for (size_t i = 0; i < sizeof rules / sizeof *rules; i++) {
+    for (size_t i = 0; i < countof(rules); i++) {
         struct pcs_scenario scenario = load_job(JOB("ranks: 32, steps: 8", VARIED), rules[i]);
-        struct pcs_recorder recorder = {0};
+        struct pcs_recorder recorder = {};
         struct pcs_error error;
         cr_assert(pcs_simulate(&scenario, &recorder, &error) == PCS_OK);
         const double ratio =

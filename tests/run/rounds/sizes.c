@@ -6,6 +6,7 @@
  * then takes at most 1.83 times as long as on the next power of two.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <criterion/criterion.h>
@@ -72,7 +73,7 @@ Test(sizes, an_explicit_two_level_schedule_keeps_its_long_ring)
 Test(sizes, probes_of_fewer_ranks_carry_over)
 {
     const int nodes[] = {256, 375};
-    for (size_t i = 0; i < sizeof nodes / sizeof *nodes; i++) {
+    for (size_t i = 0; i < countof(nodes); i++) {
         const char *rule = "kind=sync bytes=4GB";
         const double ratio =
             round_s(PCS_ON_ROUNDS, nodes[i], rule) / round_s(PCS_ON_BUILT_IN, nodes[i], rule);

@@ -1,6 +1,7 @@
 #include "tests/run/store/random_scenario.h"
 
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -50,7 +51,7 @@ void random_scenario_write_files(void)
          "<platform version=\"4.1\"><cluster id=\"c\" prefix=\"h\" suffix=\"\" radical=\"0-15\" "
          "speed=\"1Gf\" bw=\"1GBps\" lat=\"1us\"/></platform>\n"}};
 
-    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+    for (size_t i = 0; i < countof(files); i++)
         file_write(files[i][0], files[i][1], strlen(files[i][1]));
 }
 
@@ -127,7 +128,7 @@ static void add_delay(gsl_rng *rng, struct pcs_phrase *text, int depth)
         n++;
     const struct pcs_distribution *model = pcs_distributions()[below(rng, n)];
     if (depth < 2 && below(rng, 3) == 0) /* Among so many models, nested ones would be rare. */
-        model = wrappers[below(rng, sizeof wrappers / sizeof(struct pcs_distribution *))];
+        model = wrappers[below(rng, countof(wrappers))];
     pcs_phrase_add(text, "{distribution: %s", model->name);
     for (const struct pcs_delay_parameter *p = model->parameters; p->name && depth < 3; p++) {
         if (!p->is_optional || below(rng, 2))
@@ -154,7 +155,7 @@ static const char *draw_word(gsl_rng *rng, const struct pcs_key *key)
                     {&pcs_key_name_list, {"[nid0]", "[nid1, nid2]", "[blue-g0-g1]"}}};
     int n = 0;
 
-    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+    for (size_t i = 0; i < countof(examples); i++) {
         if (key->type == examples[i].type)
             return one_of(rng, examples[i].words);
     }
@@ -205,7 +206,7 @@ static void add_companions(struct pcs_words *settings)
         {"collective.sparse=topka", "collective.late=replace"}};
     const char *last = settings->items[settings->items_n - 1];
 
-    for (size_t i = 0; i < sizeof companions / sizeof *companions; i++) {
+    for (size_t i = 0; i < countof(companions); i++) {
         for (int k = 1; k < 6 && companions[i][k] && strstr(last, companions[i][0]) == last; k++)
             pcs_words_add(settings, "%s", companions[i][k]);
     }

@@ -1,5 +1,6 @@
 #include "tests/tools/compare/random_jobs.h"
 
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_randist.h>
@@ -9,7 +10,7 @@
 #define MEDIAN_S 0.5
 #define NODE_RANKS 8
 
-#define PICK(rng, values) (values)[gsl_rng_uniform_int(rng, sizeof(values) / sizeof *(values))]
+#define PICK(rng, values) (values)[gsl_rng_uniform_int(rng, countof(values))]
 
 static void draw_healthy(struct random_job *job, gsl_rng *rng)
 {

@@ -4,7 +4,6 @@
 #ifndef PCS_TESTS_COMPARE_RANDOM_JOBS_H
 #define PCS_TESTS_COMPARE_RANDOM_JOBS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define JOB_RANKS_MAX 128

@@ -5,6 +5,7 @@
 #include <criterion/new/assert.h>
 #include <math.h>
 #include <pthread.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_randist.h>
@@ -89,7 +90,7 @@ Test(aligned, replays_the_times_of_compare_on_concurrent_threads)
     enum { THREADS = 4 };
     const uint32_t lengths[] = {1, 2, 37, 1000};
 
-    for (size_t i = 0; i < sizeof lengths / sizeof *lengths; i++) {
+    for (size_t i = 0; i < countof(lengths); i++) {
         struct pcs_delay_spec trace = draw_trace(i, lengths[i], 0.2, 0.03);
         struct replay replays[THREADS];
         pthread_t threads[THREADS];

@@ -9,6 +9,7 @@
 #include "workloads/distributions/exact/extremes.h"
 
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_integration.h>
@@ -97,7 +98,7 @@ static void add_continuous_ends(const struct pcs_mixture *mixture, struct pcs_mi
                                    1e-24,  1e-16,  1e-11,  1e-8,   1e-6,  1e-5,  1e-4,
                                    1e-3,   0.01,   0.05,   0.15,   0.3,   0.5};
 
-    for (size_t i = 0; i < sizeof tails / sizeof *tails; i++) {
+    for (size_t i = 0; i < countof(tails); i++) {
         pcs_mixture_add_point(ends, pcs_mixture_upper_quantile(mixture, tails[i]), 1);
         if (tails[i] > 1e-12)
             pcs_mixture_add_point(ends, pcs_mixture_upper_quantile(mixture, 1 - tails[i]), 1);
@@ -185,7 +186,7 @@ static double integrate(struct integral *integral, const struct pcs_mixture *end
 static struct pcs_extremes by_integration(const struct pcs_delay_spec *spec, int ranks,
                                           double work_s)
 {
-    struct integral integral = {.classes = NULL};
+    struct integral integral = {};
     struct pcs_extremes extremes;
 
     find_classes(&integral, spec, (struct pcs_draw_context){.ranks = ranks, .work_s = work_s});

@@ -1,6 +1,7 @@
 #include "workloads/distributions/exact/families.h"
 
 #include <math.h>
+#include <stdcountof.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_pow_int.h>
@@ -132,7 +133,7 @@ const struct pcs_family *pcs_family_find(const struct pcs_distribution *distribu
         {&pcs_pareto, pareto_moments, pareto_survival},
     };
 
-    for (size_t i = 0; i < sizeof families / sizeof *families; i++) {
+    for (size_t i = 0; i < countof(families); i++) {
         if (families[i].distribution == distribution)
             return &families[i];
     }

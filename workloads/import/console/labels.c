@@ -4,6 +4,7 @@
  */
 #include "workloads/import/console/labels.h"
 
+#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -32,7 +33,7 @@ struct scan {
 
 static struct pcs_console_label label_of(const struct scan *s, struct pcs_console_phrase phrase)
 {
-    return phrase.label < 0 ? (struct pcs_console_label){0} : s->vocabulary->labels[phrase.label];
+    return phrase.label < 0 ? (struct pcs_console_label){} : s->vocabulary->labels[phrase.label];
 }
 
 static struct pcs_console_phrase look_up(struct scan *s, const char *words,
@@ -49,7 +50,7 @@ static struct pcs_console_phrase look_up(struct scan *s, const char *words,
 static struct pcs_console_label last_label(const struct scan *s)
 {
     return s->line->n > 0 ? label_of(s, s->line->values[s->line->n - 1].phrase)
-                          : (struct pcs_console_label){0};
+                          : (struct pcs_console_label){};
 }
 
 static void clear_words(struct scan *s)
@@ -354,7 +355,7 @@ static void name_lone_time(struct scan *s)
     }
     for (size_t i = 0; lone && times == 1 && i + 1 < sizeof lower && s->start[i]; i++)
         lower[i] = (char)(s->start[i] | 0x20);
-    for (size_t i = 0; *lower && i < sizeof stems / sizeof *stems; i++) {
+    for (size_t i = 0; *lower && i < countof(stems); i++) {
         const char *found = strstr(lower, stems[i]),
                    *word = found ? s->start + (found - lower) : NULL;
         while (word && word > s->start && pcs_is_letter(word[-1]))

@@ -99,7 +99,7 @@ static int close_record(struct reading *r)
     struct pcs_console_lines *lines = r->lines;
     struct pcs_console_record record = {
         .first = lines->cells_n, .n = r->n, .line = r->number, .epoch = r->epochs};
-    int shape[RECORD_VALUES_MAX] = {0};
+    int shape[RECORD_VALUES_MAX] = {};
 
     for (int i = 0; i < r->n; i++) {
         const enum pcs_log_role role = label_of(r, i)->role;

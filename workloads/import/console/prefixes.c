@@ -3,6 +3,7 @@
  * which launchers mark the lines of each process.
  */
 #include <ctype.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "workloads/import/console/labels.h"
@@ -67,9 +68,9 @@ struct pcs_console_prefix pcs_console_find_prefix(const char *text)
 {
     static const char *const tasks[] = {
         "#: ", "[#,#]<stdout>:", "[#,#]<stderr>:", "[#]<stdout>:", "[#]<stderr>:", "[#]:", "[#]"};
-    struct pcs_console_prefix prefix = {0};
+    struct pcs_console_prefix prefix = {};
 
-    for (size_t i = 0; !prefix.task && i < sizeof tasks / sizeof *tasks; i++)
+    for (size_t i = 0; !prefix.task && i < countof(tasks); i++)
         prefix.task = match(&text, tasks[i]);
     prefix.host = text;
     prefix.host_length = find_host(text);

@@ -4,7 +4,6 @@
 #ifndef PCS_WORKLOADS_IMPORT_CONSOLE_TOKENS_H
 #define PCS_WORKLOADS_IMPORT_CONSOLE_TOKENS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define PCS_UNIT_SIZE 16

@@ -16,7 +16,7 @@ void pcs_lists_fini(struct pcs_lists *lists)
     free(lists->pool);
     free(lists->key_roles);
     pcs_dictionary_fini(&lists->key_names);
-    *lists = (struct pcs_lists){0};
+    *lists = (struct pcs_lists){};
 }
 
 /* @return the position of the copy, which is 0 only when there is no memory */

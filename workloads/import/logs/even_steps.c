@@ -93,7 +93,7 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
 /* A step's timer may lack the loading, or end before the collective. */
 struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
-    struct pcs_sum best = {0};
+    struct pcs_sum best = {};
     double least = INFINITY;
 
     for (int i = -1; k->blocked && (i = pcs_next_metric(k->wholes, i)) >= 0;) {

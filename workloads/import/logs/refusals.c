@@ -1,6 +1,8 @@
 /*
  * Words the refusal of a log whose own times are in doubt, with the options that would settle it.
  */
+#include <stdcountof.h>
+
 #include "workloads/import/logs/kinds.h"
 
 /* A refusal offers at most so many sums. */
@@ -37,7 +39,7 @@ static bool offer(const struct pcs_logs *logs, const struct pcs_kinds *k, struct
 
 static struct pcs_log_names list_names(const struct pcs_logs *logs, uint64_t set)
 {
-    struct pcs_log_names names = {0};
+    struct pcs_log_names names = {};
 
     for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;)
         pcs_log_names_add(&names, logs->metrics[i].title);
@@ -111,9 +113,9 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
         {{rest, 0}, false},
         {{k.blocked ? rest & ~others : 0, 0}, false},
         {{k.blocked ? rest & k.unknown : 0, 0}, false}};
-    struct pcs_string text = {0};
+    struct pcs_string text = {};
 
-    for (size_t i = 0, n = 0; i < sizeof readings / sizeof *readings && n < READINGS_MAX; i++) {
+    for (size_t i = 0, n = 0; i < countof(readings) && n < READINGS_MAX; i++) {
         size_t same = 0;
         while (readings[same].own.plus != readings[i].own.plus ||
                readings[same].own.minus != readings[i].own.minus)

@@ -7,6 +7,7 @@
  */
 #include <ctype.h>
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "workloads/import/profiles/kineto.h"
@@ -35,7 +36,7 @@ static const char *name_operation(const char *letters)
         {"gather", "gather"},        {"scatter", "scatter"},
         {"reduce", "reduce"}};
 
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+    for (size_t i = 0; i < countof(names); i++)
         if (strstr(letters, names[i][0]))
             return names[i][1];
     return "an unnamed operation";

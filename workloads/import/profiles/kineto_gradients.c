@@ -179,7 +179,7 @@ static const char *mark_gradients(struct pcs_kineto *k, const struct usage *scat
 
 const char *pcs_kineto_find_gradients(struct pcs_kineto *k)
 {
-    struct usages usages = {0};
+    struct usages usages = {};
 
     mark_large_reductions(k);
     const bool has_hooks = reduces_in_backward(k);

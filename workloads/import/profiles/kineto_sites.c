@@ -3,6 +3,7 @@
  * the user's function if the profile has stacks, and otherwise by their position in the step.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
@@ -15,7 +16,7 @@ static bool is_users_function(const char *name)
 {
     static const char *const others[] = {"torch/", "<", "contextlib.py", "nn.Module"};
 
-    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+    for (size_t i = 0; i < countof(others); i++)
         if (strncmp(name, others[i], strlen(others[i])) == 0)
             return false;
     return strstr(name, "): ") && !strstr(name, "-packages/torch/");

@@ -106,11 +106,11 @@ static struct pcs_kineto_span find_device_stall(const struct pcs_kineto *k, size
     struct pcs_kineto_span stall = {c->start, c->end};
 
     if (next == 0 || next == k->busy_n)
-        return (struct pcs_kineto_span){0};
+        return (struct pcs_kineto_span){};
     const double from = k->busy[next - 1].end, to = k->busy[next].start;
     if (to - from < (from <= c->start ? STALL_MIN_US : HOST_GAP_US) ||
         to - c->end > RESUME_SHARE * (to - from))
-        return (struct pcs_kineto_span){0};
+        return (struct pcs_kineto_span){};
     while (i-- > 0 && k->collectives[i].is_gradient && k->collectives[i].end > from) {
         stall.start = fmin(stall.start, k->collectives[i].start);
         if (k->collectives[i].stalls)
@@ -127,7 +127,7 @@ static struct pcs_kineto_span find_host_stall(const struct pcs_kineto *k, size_t
 
     if (k->backwards_n == 0 || pcs_kineto_is_in_backward(k, c->launch) ||
         i + 1 == k->collectives_n || c[1].launch < c->end - STALL_MIN_US)
-        return (struct pcs_kineto_span){0};
+        return (struct pcs_kineto_span){};
     return (struct pcs_kineto_span){c->launch, c->end};
 }
 

@@ -11,7 +11,7 @@
 
 void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
 {
-    struct pcs_document document = {NULL};
+    struct pcs_document document = {};
     struct pcs_error ignored;
 
     *keys = (struct pcs_launch_keys){.launch = ""};

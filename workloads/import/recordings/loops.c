@@ -124,7 +124,7 @@ struct blocks {
 /** A block is a series of calls that none of the @p others interrupts. */
 static struct blocks find_blocks(struct pcs_rank_use own, struct pcs_rank_use others)
 {
-    struct blocks blocks = {0};
+    struct blocks blocks = {};
 
     for (size_t first = 0, end; first < own.n; first = end) {
         const size_t next = pcs_rank_use_count_before(others, own.calls[first].end_s);

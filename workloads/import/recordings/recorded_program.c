@@ -65,7 +65,7 @@ static struct pcs_file_path path_of(const struct program *p, int host, const cha
 
 static struct pcs_words list_directories(const struct program *p, const char *name)
 {
-    struct pcs_words directories = {0};
+    struct pcs_words directories = {};
 
     for (int i = 0; i < p->parents.items_n; i++) {
         if (i == 0 || pcs_path_has(p->parents.items[i], name))
@@ -257,7 +257,7 @@ static int read_alone(struct pcs_import *import, const struct pcs_recording_file
 
 int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_recording_files *files)
 {
-    struct pcs_launch_index own = {.directory = NULL};
+    struct pcs_launch_index own = {};
     struct pcs_launch_index *index = import->options->launches ? import->options->launches : &own;
     struct program p = {.import = import, .index = index, .loops = &index->loops};
 

@@ -114,7 +114,7 @@ static bool lies_in(const struct pcs_words *directories, const char *path)
 bool pcs_recording_files_find(int operands_n, char *const *operands,
                               struct pcs_recording_files *files)
 {
-    struct pcs_words directories = {.items = NULL};
+    struct pcs_words directories = {};
     bool is_recording = true;
     int named_ranks = 0;
 

@@ -48,7 +48,7 @@ static uint32_t describe_steps(const struct pcs_import *import, size_t first, si
  * the network, so its excess over the other steps is the time of the rest's round. */
 static double estimate_round_s(const struct step *steps, size_t end)
 {
-    double sums_s[2] = {0}, counts[2] = {0};
+    double sums_s[2] = {}, counts[2] = {};
 
     for (size_t t = 0; t < end; t++) {
         if (!isnan(steps[t].least_wait_s)) {

@@ -47,7 +47,7 @@ static int find_by_name(const struct pcs_sheet *sheet, const char *const *names,
 
 static int refuse_width(const struct pcs_sheet *sheet, const char *const *names, int names_n)
 {
-    struct pcs_string expected = {0};
+    struct pcs_string expected = {};
 
     for (int i = 0; i < names_n; i++)
         pcs_string_add(&expected, "%s%s", pcs_string_separator(&expected, ", "), names[i]);
@@ -63,7 +63,7 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
 {
     const int found = find_by_name(sheet, names, names_n, positions);
     const bool by_position = !sheet->has_header || (sheet->header_is_comment && found < required_n);
-    struct pcs_missing_columns missing = {.first = NULL};
+    struct pcs_missing_columns missing = {};
 
     if (found < 0 || pcs_sheet_resolve_marks(sheet, 1, 0) < 0)
         return -1;

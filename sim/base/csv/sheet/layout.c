@@ -86,7 +86,7 @@ static struct shape find_shape(const struct pcs_fields *fields)
 /* The later half of the lines with numbers shows what rows look like. */
 static void find_typical_row(struct trial *trial)
 {
-    int votes[WIDTH] = {0}, rows = 0, lead = 0;
+    int votes[WIDTH] = {}, rows = 0, lead = 0;
 
     for (int i = 0; i < trial->n; i++)
         rows += trial->shapes[i].numbers != 0;

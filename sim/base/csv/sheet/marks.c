@@ -75,7 +75,7 @@ static struct pcs_mark_evidence *evidence_of(struct pooled *pooled, const struct
     if (i < 0 || (i == known && PCS_GROW(pooled->by_name, known) < 0))
         return NULL;
     if (i == known)
-        pooled->by_name[i] = (struct pcs_mark_evidence){0};
+        pooled->by_name[i] = (struct pcs_mark_evidence){};
     return &pooled->by_name[i];
 }
 
@@ -118,7 +118,7 @@ static bool resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal
 
 int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
 {
-    struct pooled pooled = {0};
+    struct pooled pooled = {};
     bool has_memory = true;
 
     for (int i = 0; i < n && has_memory; i++)

@@ -45,7 +45,7 @@ void pcs_sheet_fini(struct pcs_sheet *sheet)
     free(sheet->long_numbers);
     free(sheet->lines);
     pcs_dictionary_fini(&sheet->texts);
-    *sheet = (struct pcs_sheet){0};
+    *sheet = (struct pcs_sheet){};
 }
 
 /* ---- filling ---- */

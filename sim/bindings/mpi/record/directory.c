@@ -88,7 +88,7 @@ static struct failure agree(struct pcoll_host *host, int cause)
 {
     const int64_t mine = (int64_t)pcoll_host_rank(host) << 32 | cause;
     const int64_t first = pcoll_job_least(host, cause != 0 ? mine : INT64_MAX);
-    return first == INT64_MAX ? (struct failure){0}
+    return first == INT64_MAX ? (struct failure){}
                               : (struct failure){(int)(first >> 32), (int)(first & INT32_MAX)};
 }
 

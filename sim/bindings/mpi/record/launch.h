@@ -4,7 +4,6 @@
 #ifndef PCOLL_RECORD_LAUNCH_H
 #define PCOLL_RECORD_LAUNCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /**

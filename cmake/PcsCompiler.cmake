@@ -21,6 +21,8 @@ function(pcs_require_compiler language)
 endfunction()
 
 pcs_require_compiler(C)
+# A launcher such as ccache looks for its compiler in PATH, which can change after the configuration.
+add_compile_options("-include${PROJECT_SOURCE_DIR}/cmake/required_compiler.h")
 
 # If the compiler's path has a blank, CMake cannot parse its link command, and would not search
 # directories such as /usr/lib/x86_64-linux-gnu.

@@ -8,11 +8,13 @@ is_current_compiler() {
     "$@" -E -x c cmake/required_compiler.h > /dev/null 2>&1
 }
 
-# The preset states which version of CMake is needed.
-# shellcheck disable=SC2086 # A compiler can have arguments, as in "ccache g++".
-has_current_tools() {
-    is_current_compiler ${CC:-cc} && is_current_compiler ${CXX:-c++} &&
-        cmake --list-presets > /dev/null 2>&1
+# Lists the tools that are too old or missing. The presets state which CMake is needed.
+old_tools() {
+    for compiler in "${CC:-cc}" "${CXX:-c++}"; do
+        # shellcheck disable=SC2086 # A compiler can have arguments, as in "ccache g++".
+        is_current_compiler $compiler || printf ', %s' "$compiler"
+    done
+    cmake --list-presets > /dev/null 2>&1 || printf ', cmake'
 }
 
 # can_use_compiler COMMAND: it is current, or it is a name that the toolchain takes over in PATH.
@@ -42,8 +44,9 @@ create_toolchain() {
     target=$processor-conda-linux-gnu
     bash cmake/conda_environment.sh "$toolchain/environment" \
         "gxx_impl_linux-${processor#x86_}=16" cmake=4.4
-    # This file only adds the environment to the run path of everything that is linked.
-    rm -f "$toolchain/environment/lib/gcc/$target"/*/specs
+    # GCC must not add the environment to each run path. As with the system's linker, other run
+    # paths must not take precedence over LD_LIBRARY_PATH.
+    sed -i 's/-rpath .*}/--enable-new-dtags}/' "$toolchain/environment/lib/gcc/$target"/*/specs
 
     mkdir -p "$toolchain/bin"
     for name in cc gcc c++ g++; do

@@ -17,4 +17,10 @@ says err 'needs GCC 16 or newer'
 CXX="env $cxx -DUSERS_FLAG" configure || fail "a compiler with a launcher was refused"
 grep '"command": .*\.cpp"' build/compile_commands.json > commands
 says commands '/env .* -DUSERS_FLAG '
+
+# Each compilation checks again, because a launcher may find an older compiler by then.
+command=$(python3 -c 'import json; print(next(entry["command"] for entry in
+    json.load(open("build/compile_commands.json")) if entry["file"].endswith(".cpp")))')
+! sh -c "$command $version_15 -fsyntax-only" 2> err || fail "an old compiler was used"
+says err 'needs GCC 16 or newer'
 exit "$failed"

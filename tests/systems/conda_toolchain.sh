@@ -22,6 +22,9 @@ says "$tree/build/build.ninja" -flto
 "$tools/cpack" --config "$tree/build/CPackConfig.cmake" -B "$PWD/packages" > out 2> err
 for package in packages/*.deb; do dpkg-deb --extract "$package" root; done
 ! grep -rlF "$tree" prefix root || fail "these files name the checkout or its toolchain"
+echo 'int main() {}' | "$tools/cc" -x c - -Wl,-rpath,/own -o program
+objdump -p program | grep PATH > out
+says_only out 'RUNPATH +/own$'
 
 # The sanitizers' libraries do come from the toolchain.
 PATH=$tools:$PATH cmake -S "$tree" -B sanitized -D PCS_SANITIZER=address,undefined \

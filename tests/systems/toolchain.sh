@@ -36,17 +36,18 @@ stand_in bin/dpkg-query 'exit 1'
 stand_in bin/id 'echo 0'
 for tool in cc gcc c++ g++; do stand_in "new/bin/$(uname -m)-conda-linux-gnu-$tool" ''; done
 stand_in new/bin/cmake ''
+stand_in "new/lib/gcc/$(uname -m)-conda-linux-gnu/16.1.0/specs" ''
 
 # Each old or missing tool is noticed.
 for tool in cc c++ cmake; do
     stand_in bin/$tool 'exit 1'
-    is_refused 'GCC 16 and CMake 4\.4'
+    is_refused "GCC 16 and CMake 4\.4.* missing: ${tool//+/\\+}\$"
     rm bin/$tool
     is_refused 'micromamba, mamba or conda'
     stand_in bin/$tool ''
 done
 
-stand_in bin/micromamba "mkdir -p \"\$4\" && cp -R '$PWD/new/bin' \"\$4\""
+stand_in bin/micromamba "mkdir -p \"\$4\" && cp -R '$PWD/new/.' \"\$4\""
 bootstrap build
 lacks out 'called bin/micromamba'
 

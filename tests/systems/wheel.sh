@@ -74,7 +74,7 @@ assert len(list(sweep.path.glob("runs/*/decisions.csv"))) == 2
 END
 
 # ---- a missing part fails the build ----
-for name in setup.py pyproject.toml CMakeLists.txt LICENSE docs sim; do
+for name in setup.py pyproject.toml CMakeLists.txt LICENSE cmake docs sim; do
     mkdir -p tree && cp -R "$PCS_SOURCE/$name" tree
 done
 # builds PREFIX COMPILER

@@ -2,8 +2,8 @@
  * Choosing vector instructions at run time. AVX2 has no fused multiply-add, and the compiler keeps
  * the order of every sum, so both versions of a function give the same bits.
  *
- * The attribute target_clones would be shorter, but it needs glibc's loader, and fails with Clang
- * 14 and with the thread sanitizer.
+ * The attribute target_clones would be shorter, but it needs glibc's loader, and fails with the
+ * thread sanitizer.
  */
 #ifndef PCS_WORKLOADS_AVX2_H
 #define PCS_WORKLOADS_AVX2_H

@@ -49,6 +49,8 @@ static void run_loop(struct program *p, long steps, long spread_us, const char *
     double first_s = 0, end_s = 0, inside_s = 0;
     int made = 0;
 
+    if (spread_us < 1)
+        abort();
     for (long step = 0; step < steps; made++) {
         usleep((useconds_t)(LEAST_US + rand_r(&seed) % spread_us));
         const double start_s = MPI_Wtime();

@@ -12,15 +12,16 @@
 #define DRAWN "  drawn: "
 #define ARRIVALS "  arrivals: "
 
-static_assert(PCS_MODEL_RELEASE == 20000, "The previous model needs a row in this table.");
+static_assert(PCS_MODEL_RELEASE == 20100, "The previous model needs a row in this table.");
 
 const struct pcs_former_ids pcs_former_ids[] = {
+    {.model = 20000},
     {.format = "1"},
     {.format = "2"}, /* The user has since deleted the key. */
     {.format = "1", .lacks_mixed_radix = true},
     {.format = "0"},
     {.format = "0", .has_candidates = true},
-    {.format = NULL},
+    {},
 };
 
 const char *pcs_formerly_replaced(const char *path)
@@ -49,7 +50,7 @@ static void drop_former_defaults(char *text)
 }
 
 /* They wrote no format, and 5e+01% for 50%. */
-char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
+static char *form_before_2(const struct pcs_former_ids *ids, char *text)
 {
     struct pcs_string former = {};
     const char *drawn = NULL;
@@ -75,4 +76,16 @@ char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
     char *copy = pcs_text_copy(pcs_string_text(&former));
     pcs_string_fini(&former);
     return copy;
+}
+
+/* The last word of the first line is the model. */
+char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text)
+{
+    if (pcs_former_ids_are_before_2(ids))
+        return form_before_2(ids, text);
+    const char *rest = strchr(text, '\n'), *model = rest;
+    while (model[-1] != ' ')
+        model--;
+    return pcs_text_format("%.*s" PCS_RELEASE_FORM "%s", (int)(model - text), text,
+                           PCS_RELEASE_PARTS(ids->model), rest);
 }

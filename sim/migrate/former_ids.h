@@ -6,15 +6,22 @@
 #define PCS_MIGRATE_FORMER_IDS_H
 
 struct pcs_former_ids {
-    const char *format;     /**< of a sweep that states none; NULL ends the table */
+    int model; /**< that the canonical form names, as in PCS_MODEL_RELEASE; 0 before 2.0.0 */
+    const char *format;     /**< of a sweep that states none, if the model is 0; or NULL */
     bool has_candidates;    /**< a quorum has the keys `candidates` and `trigger` */
     bool lacks_mixed_radix; /**< `auto` always chooses two-level on GPUs */
 };
 
-/** The newest comes first. */
+/** The newest comes first. A row of zeros ends the table. */
 extern const struct pcs_former_ids pcs_former_ids[];
 
-/** @return the key that overriding @p path removed in these releases but keeps today, or NULL */
+/** @param ids  NULL for today's */
+static inline bool pcs_former_ids_are_before_2(const struct pcs_former_ids *ids)
+{
+    return ids && ids->model == 0;
+}
+
+/** @return the key that overriding @p path removed before 2.0.0 but keeps today, or NULL */
 const char *pcs_formerly_replaced(const char *path);
 
 /** @param text  today's canonical form, which is changed

@@ -22,10 +22,12 @@ static enum pcs_status make_plan(struct pcs_former_plan *former, const struct pc
     pcs_plan_fini(&former->plan);
     former->sweep = *sweep;
     former->sweep.former_ids = ids;
-    former->sweep.former_defaults = PCS_ALL_FORMER_DEFAULTS;
-    if (pcs_migrate_state_format(&former->document, &former->sweep.base.file, ids->format, error) <
-        0)
-        return PCS_FAILED;
+    if (pcs_former_ids_are_before_2(ids)) {
+        former->sweep.former_defaults = PCS_ALL_FORMER_DEFAULTS;
+        if (pcs_migrate_state_format(&former->document, &former->sweep.base.file, ids->format,
+                                     error) < 0)
+            return PCS_FAILED;
+    }
     const enum pcs_status status = pcs_plan_make(&former->sweep, request, &former->plan, error);
     if (status == PCS_OK)
         return request->folder ? pcs_lookup_runs(&former->plan, request->folder, error) : PCS_OK;
@@ -46,8 +48,8 @@ enum pcs_status pcs_former_plan_find(struct pcs_former_plan *former, const struc
         return PCS_OK;
     silent.notices = (struct pcs_notices){.receive = NULL};
     silent.uses_stored_launcher = request->folder;
-    for (const struct pcs_former_ids *ids = pcs_former_ids; status == PCS_OK && ids->format;
-         ids++) {
+    for (const struct pcs_former_ids *ids = pcs_former_ids;
+         status == PCS_OK && (ids->model || ids->format); ids++) {
         status = make_plan(former, plan->sweep, ids, &silent, error);
         const size_t n = count_found(&former->plan, id);
         best = n > most ? ids : best;

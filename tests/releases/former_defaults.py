@@ -54,7 +54,7 @@ class FormerDefaults(Case):
         for run in "servers", "shifted":
             self.scenario(run)
             self.assert_same_work(f"{run}/summary.csv", "out/summary.csv")
-        self.assertIn("format: 2  # results as of release 2.0.0",
+        self.assertIn("format: 2  # results as of release 2.1.0",
                       self.scenario("servers", "format=2", "workload.compute=1ms"))
 
     def test_a_former_default_group_on_gpu_nodes_repeats(self):

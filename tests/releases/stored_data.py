@@ -18,7 +18,7 @@ from commands import PCOLLSIM, SOURCE, one_line, read
 from edited_results import edit, rewrite
 
 # The runs of this release have today's model, so they are neither noted as older nor repeated.
-CURRENT = "2.0.0"
+CURRENT = "2.1.0"
 
 # These fixtures lie beside the tests of their own migration.
 BORROWED = {"1.5.0/own-copies": "run/store/host_files/release-1.5.0",
@@ -269,7 +269,10 @@ class Sweeps(Case):
                 self.assertEqual((keys["format"], keys["collective.kind"], keys["seed"]),
                                  ("1" if "meanings" in sweep else "2", row["kind"], row["seed"]))
                 self.assertIn("collective.in_place", keys)
-                text = re.sub(r"(?m)^(format: .*|  in_place: false|  lead_in: 0)\n", "", text)
+                if sweep.startswith("2.0.0/"):
+                    text = text.replace(f"release {CURRENT}", "release 2.0.0")
+                else:
+                    text = re.sub(r"(?m)^(format: .*|  in_place: false|  lead_in: 0)\n", "", text)
                 if "file: " not in text:  # The files have moved since.
                     self.assertEqual(hashlib.sha256(text.encode()).hexdigest()[:16], row["run_id"])
 

@@ -9,8 +9,7 @@
 #include "platforms/simgrid/xml.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/growing_string.h"
-
-#define SEPARATORS " \t\n,"
+#include "sim/base/text/smpi_line.h"
 
 /** @return the value of @p option if it has this name, and otherwise NULL */
 static const char *value_if_named(const char *option, const char *name)
@@ -63,13 +62,11 @@ static void move_last_into_place(struct pcs_words *options)
 
 bool pcs_simgrid_options_add(struct pcs_words *options, const char *text)
 {
-    for (text += strspn(text, SEPARATORS); *text; text += strspn(text, SEPARATORS)) {
-        const size_t length = strcspn(text, SEPARATORS);
+    for (size_t length; (length = pcs_smpi_option_next(&text)) > 0; text += length) {
         if (!isalpha((unsigned char)*text) || !memchr(text, ':', length))
             return false;
         pcs_words_add(options, "%.*s", (int)length, text);
         move_last_into_place(options);
-        text += length;
     }
     return true;
 }

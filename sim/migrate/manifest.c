@@ -6,9 +6,13 @@
 #include <sha2.h>
 
 #include "platforms/simgrid/simgrid_options.h"
-#include "sim/base/text/growing_string.h"
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/smpi_line.h"
 #include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/migrate/releases.h"
+
+constexpr int FIRST_WITH_OPTIONS_KEY = 10300;
 
 /* Formats 0 and 1 have no number, and format 0 knew only SMPI. */
 static void add_format(struct pcs_yaml_keys *keys)
@@ -72,18 +76,17 @@ void pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
         hash_own_copies(folder, keys);
 }
 
-#define PREFIX " --cfg="
-
-static void add_options_of(const char *line, struct pcs_words *options)
+/* A manifest has blanks between the words. */
+static void add_options_of(const char *text, struct pcs_words *options)
 {
-    struct pcs_string word = {};
+    char *words = pcs_text_copy(text);
 
-    for (const char *at = line; (at = strstr(at, PREFIX));) {
-        at += strlen(PREFIX);
-        pcs_string_set(&word, "%.*s", (int)strcspn(at, " "), at);
-        pcs_simgrid_options_add(options, pcs_string_text(&word));
-    }
-    pcs_string_fini(&word);
+    for (char *blank = words; (blank = strchr(blank, ' '));)
+        *blank++ = '\0';
+    char *given = pcs_or_exit(pcs_smpi_line_parse(words, strlen(text) + 1).options);
+    pcs_simgrid_options_add(options, given);
+    free(given);
+    free(words);
 }
 
 /* A platform file can be large, so it is read only if some option may repeat its settings. */
@@ -112,7 +115,8 @@ int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *m
 {
     struct pcs_words options = {};
 
-    if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY))
+    if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY) ||
+        pcs_release_of(pcs_yaml_text(manifest, "program", "")) >= FIRST_WITH_OPTIONS_KEY)
         return 0;
     add_options_of(pcs_yaml_text(manifest, "smpirun", ""), &options);
     const int rc = add_effective(folder, &options, scenario, error);

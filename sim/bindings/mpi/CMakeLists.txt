@@ -1,3 +1,8 @@
+# These lead a program's own sums to reductions_smpi.c. SMPI declares its functions as weak, so the
+# first two options make the linker keep the library for a program that calls nothing else in it.
+string(JOIN "," smpi_link_options -Wl --no-as-needed --undefined=__wrap_MPI_Allreduce
+  --wrap=MPI_Allreduce --wrap=MPI_Reduce --wrap=MPI_Reduce_scatter --wrap=MPI_Reduce_scatter_block)
+
 # The library for programs, once for each MPI: libpcoll-mpich.so, .a and so on. Nothing but the functions of
 # pcoll.h can be seen from outside.
 #   wrapper  the compiler of that MPI's programs
@@ -5,9 +10,11 @@ function(pcs_add_pcoll mpi target wrapper)
   set(name pcoll-${mpi})
   set(job job_posix.c)
   if(mpi STREQUAL smpi)
-    set(job job_smpi.c)
+    set(job job_smpi.c reductions_smpi.c)
+    set(link_options " ${smpi_link_options}")
   endif()
-  set(borrowed base/text/quantity.c base/text/utf8.c kinds/rules/rule.c kinds/rules/spelling.c)
+  set(borrowed base/text/quantity.c base/text/smpi_line.c base/text/utf8.c kinds/rules/rule.c
+    kinds/rules/spelling.c)
   list(TRANSFORM borrowed PREPEND "${PROJECT_SOURCE_DIR}/sim/")
   add_library(${name}-calls OBJECT calls.c close.c errors.c pcoll.c registry.c rule_text.c rules.c
     delays/delays.c delays/table.c
@@ -23,6 +30,9 @@ function(pcs_add_pcoll mpi target wrapper)
   target_link_libraries(${name} PRIVATE ${target} pcs_sanitizer m)
   # MPI_Finalize() calls into the library, so dlclose() must not unload it.
   target_link_options(${name} PRIVATE -Wl,-z,nodelete)
+  if(mpi STREQUAL smpi)
+    target_link_options(${name} PUBLIC ${smpi_link_options})
+  endif()
 
   # One object in which hidden names are local.
   set(whole "${CMAKE_CURRENT_BINARY_DIR}/${name}.o")
@@ -58,5 +68,7 @@ add_custom_command(OUTPUT "${manual}"
 add_custom_target(pcoll-manual ALL DEPENDS "${manual}")
 install(FILES pcoll.h DESTINATION include COMPONENT pcoll)
 install(FILES "${manual}" DESTINATION share/man/man3 COMPONENT pcoll)
-install(FILES pcollConfig.cmake pcollMpiName.cmake "${CMAKE_CURRENT_BINARY_DIR}/pcollConfigVersion.cmake"
+configure_file(pcollConfig.cmake pcollConfig.cmake @ONLY)
+install(FILES "${CMAKE_CURRENT_BINARY_DIR}/pcollConfig.cmake" pcollMpiName.cmake
+  "${CMAKE_CURRENT_BINARY_DIR}/pcollConfigVersion.cmake"
   DESTINATION lib/cmake/pcoll COMPONENT pcoll)

@@ -14,7 +14,9 @@ endif()
 
 set(pcoll_mpi smpi)
 set(pcoll_depends m)
+set(pcoll_link_options "@smpi_link_options@")
 if(NOT CMAKE_${pcoll_language}_COMPILER MATCHES "smpi(cc|cxx)$")
+  set(pcoll_link_options "")
   find_dependency(Threads)
   find_dependency(MPI COMPONENTS ${pcoll_language})
   list(APPEND pcoll_depends MPI::MPI_${pcoll_language} Threads::Threads)
@@ -43,6 +45,7 @@ foreach(pair "pcoll SHARED so" "static STATIC a")
       IMPORTED_LOCATION "${pcoll_library}.${suffix}"
       INTERFACE_INCLUDE_DIRECTORIES "${pcoll_prefix}/include"
       INTERFACE_COMPILE_DEFINITIONS "${pcoll_definitions}"
+      INTERFACE_LINK_OPTIONS "${pcoll_link_options}"
       INTERFACE_LINK_LIBRARIES "${pcoll_depends}")
   endif()
 endforeach()

@@ -15,6 +15,13 @@
 
 #define PUBLIC __attribute__((visibility("default")))
 
+/** @return whether libpcoll can add elements of @p type */
+static inline bool pcoll_type_of(MPI_Datatype type, enum pcoll_type *own)
+{
+    *own = type == MPI_FLOAT ? PCOLL_FLOAT32 : type == MPI_DOUBLE ? PCOLL_FLOAT64 : PCOLL_INT64;
+    return type == MPI_FLOAT || type == MPI_DOUBLE || type == MPI_INT64_T;
+}
+
 struct pcoll {
     struct pcoll_host *host;
     struct pcoll_engine *engine;

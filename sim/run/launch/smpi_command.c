@@ -4,39 +4,24 @@
 #include <string.h>
 
 #include "platforms/simgrid/simgrid_options.h"
-#include "sim/base/system/file.h"
 #include "sim/base/system/output_file.h"
 #include "sim/base/text/allocate.h"
-
-#define LINE_BYTES_MAX (1 << 22)
-#define OPTION_PREFIX "--cfg="
-
-/* The words are: smpimain PROGRAM OPTION... PLATFORM ARGUMENT... */
-static void take_word(struct pcs_smpi_command *command, const char *word)
-{
-    if (!command->program)
-        command->program = word;
-    else if (!command->platform && *word != '-')
-        command->platform = word;
-    if (strncmp(word, OPTION_PREFIX, strlen(OPTION_PREFIX)) == 0)
-        pcs_simgrid_options_add(&command->options, word + strlen(OPTION_PREFIX));
-}
+#include "sim/base/text/smpi_line.h"
 
 void pcs_smpi_command_read(struct pcs_smpi_command *command)
 {
-    const struct pcs_source source = {.name = "/proc/self/cmdline"};
-    struct pcs_error ignored;
-    size_t length;
-
-    *command = (struct pcs_smpi_command){.line = NULL};
-    if (pcs_file_read(&source, LINE_BYTES_MAX, &command->words, &length, &ignored) < 0)
+    *command = (struct pcs_smpi_command){};
+    command->words = pcs_smpi_line_read(&command->length);
+    if (!command->words)
         return;
-    command->line = PCS_NEW(char, length + 1);
-    for (size_t i = 0; i + 1 < length; i++) {
+    const struct pcs_smpi_line line = pcs_smpi_line_parse(command->words, command->length);
+    command->program = line.program;
+    command->platform = line.platform;
+    pcs_simgrid_options_add(&command->options, pcs_or_exit(line.options));
+    free(line.options);
+    command->line = PCS_NEW(char, command->length + 1);
+    for (size_t i = 0; i + 1 < command->length; i++)
         command->line[i] = command->words[i] ? command->words[i] : ' ';
-        if (!command->words[i])
-            take_word(command, command->words + i + 1);
-    }
     const char *hostfile = pcs_simgrid_options_find(&command->options, "smpi/hostfile");
     command->hostfile = hostfile && *hostfile ? hostfile : NULL;
 }

@@ -5,6 +5,8 @@
 #ifndef PCS_RUN_LAUNCH_SMPI_COMMAND_H
 #define PCS_RUN_LAUNCH_SMPI_COMMAND_H
 
+#include <stddef.h>
+
 #include "sim/base/text/error.h"
 #include "sim/base/text/words.h"
 
@@ -14,7 +16,8 @@ struct pcs_smpi_command {
     const char *platform; /**< the platform file */
     const char *hostfile;
     struct pcs_words options; /**< those of --cfg; see pcs_simgrid_options_add() */
-    char *words;              /**< the memory of these texts */
+    char *words;              /**< the memory of these texts, in which a zero ends each word */
+    size_t length;
 };
 
 /** Read the command line of this process. Release it with pcs_smpi_command_fini(). */

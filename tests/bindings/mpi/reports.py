@@ -203,7 +203,6 @@ class Copies(Case):
     def test_the_note_gives_the_tie_that_a_scenario_finds(self):
         text = self.record_sums("500us")
         self.assertIn("0.1 is assumed", text)
-        self.assertIn("SMPI's own MPI_Allreduce adds for free", text)
         self.assert_near(self.figure("speedup_goodput", "runs"), self.scenario_lead(0.1), 0.01)
         cost = float(re.search(self.NOTE, text)[1])
         self.assertGreater(self.scenario_lead(cost / 1.2), 1)

@@ -1,0 +1,84 @@
+# A program's own sums pay for their additions under SMPI, with the costs of the platform file.
+# shellcheck source=tests/helpers/common.sh
+. "$PCS_SOURCE/tests/helpers/common.sh"
+
+cmake --install "$PCS_BUILD" --component pcoll --prefix "$PWD/prefix" > log
+export PKG_CONFIG_PATH=$PWD/prefix/lib/pkgconfig LD_LIBRARY_PATH=$PWD/prefix/lib
+source=$PCS_SOURCE/tests/bindings/mpi/own_sums.c
+read -ra flags <<< "$(pkg-config --cflags --libs pcoll-smpi)"
+smpicc "$source" -o free
+smpicc "$source" -o shared "${flags[@]}"
+smpicc "$source" -o static "${flags[@]/-lpcoll-smpi/-l:libpcoll-smpi.a}"
+baseline=$PCS_BUILD/tests/library/library_baseline-smpi
+bytes=$((2 << 20))
+
+# place OPTION...: writes the files for 8 ranks.
+place() {
+    echo "{ranks: 8, steps: 4, platform: edr-fat-tree, collective: {kind: sync, bytes: $bytes}}" \
+        > job.yaml
+    call 0 platform job.yaml "$@" -o net.xml --hostfile hosts
+}
+launch() {
+    "$PCS_SMPIRUN" -np 8 -platform net.xml -hostfile hosts --log=root.thres:error "$@"
+}
+# paid NANOSECONDS VECTORS PROGRAM CALL [OPTION...]: the call adds so many vectors on its longest
+# path, with that time for a byte.
+paid() {
+    near "$(launch "${@:5}" "./$3" "$4" $bytes) - $(launch "${@:5}" ./free "$4" $bytes)" \
+        "$1 * $2 * $bytes / 1000" 1
+}
+
+place
+paid 0.15 7/8 shared allreduce
+paid 0.15 7/8 shared allreduce -no-privatize
+paid 0.15 7/8 static allreduce
+paid 0.15 7/8 shared integers
+paid 0.15 3 shared allreduce --cfg=smpi/allreduce:rdb
+paid 0.15 7 shared reduce
+paid 0.15 7 shared scatter
+paid 0.15 7 shared block
+# This algorithm would take a charging operator for MPI_MAX.
+paid 0 0 shared allreduce --cfg=smpi/allreduce:rab
+paid 0 0 shared reduce --cfg=smpi/reduce:rab
+launch ./shared bytes 4 > out
+says_only out 'The handler was called'
+
+# Both the program's own call and the rule sync take the step of the scenario.
+for keys in platform.ranks_per_node=4 costs.reduce=0.9ns costs.preset=ideal \
+    'costs={call: 300us, round: 200us, take: 0.2ns}'; do
+    place --set "$keys"
+    call 0 run job.yaml --set "$keys" -o result --force
+    step_us="$(values result/summary.csv sim_time_s) / 4 * 1e6"
+    read -r own_us sync_us <<< "$(launch "$baseline" $bytes)"
+    near "$sync_us / ($step_us)" 1 0.02
+    if [[ $keys != *call* ]]; then near "$own_us / $sync_us" 1 0.02; fi
+done
+
+# The rank program knows such a file as that of its scenario.
+place --set costs.reduce=0.9ns
+launch "$PCS_BUILD/pcollsim-rank" job.yaml -o known 2> err
+is_empty err
+sed -i 's/\(costs.reduce" value="\)[^"]*/\1fast/' net.xml
+if launch ./shared allreduce $bytes > out 2> err; then fail "a wrong cost is accepted"; fi
+says err "property pcoll/costs.reduce: 'fast'"
+
+# If SMPI times the computation, nothing else is charged, wherever the options stand. The threshold
+# leaves the measured times out.
+place
+timed=(--cfg=smpi/cpu-threshold:1000 "$baseline" "$bytes")
+PCOLL_RECORD=separate launch --cfg=smpi/simulate-computation:yes --cfg=smpi/host-speed:2Gf \
+    "${timed[@]}" > separate.txt
+PCOLL_RECORD=joined launch --cfg=smpi/simulate-computation:yes,smpi/host-speed:2Gf \
+    "${timed[@]}" > joined.txt
+sed -i '/simulate-computation/s|"no"/>|"yes"/><prop id="smpi/host-speed" value="2Gf"/>|' net.xml
+PCOLL_RECORD=in-file launch "${timed[@]}" > in-file.txt
+place --set costs.preset=ideal
+launch "${timed[@]}" > ideal.txt
+for way in separate joined in-file; do
+    identical $way.txt ideal.txt
+    lacks $way/recording.yaml copy_ps_per_byte
+    call 0 report $way
+    cat out err | tr '\n' ' ' > text
+    says text 'raise smpi/host-speed'
+done
+exit "$failed"

@@ -10,6 +10,11 @@
 /** The key under which a run has those of its options that can change times. */
 #define PCS_SIMGRID_OPTIONS_KEY "platform.simgrid_options"
 
+/** Every run has this setting unless its user states the option, because SimGrid's own default
+ *  overloads links. */
+#define PCS_SIMGRID_UPDATE "network/optim"
+#define PCS_SIMGRID_FULL_UPDATE PCS_SIMGRID_UPDATE ":Full"
+
 /**
  * Add the options in @p text to a list of words NAME:VALUE, which stays sorted by name. As in
  * SimGrid, blanks and commas separate options, and a later value replaces an earlier one.

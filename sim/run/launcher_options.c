@@ -143,21 +143,31 @@ static int read_config(const struct pcs_scenario *scenario, struct pcs_words *co
     return rc;
 }
 
+/* Earlier releases did not turn on the full update, so their ids have it as an option. */
+static int read_settings(const struct pcs_scenario *scenario, struct pcs_words *config,
+                         struct pcs_error *error)
+{
+    if (scenario->former_ids && scenario->platform.model != PCS_PLATFORM_FILE)
+        pcs_words_add(config, PCS_SIMGRID_UPDATE ":");
+    const int rc = read_config(scenario, config, error);
+    if (!scenario->former_ids)
+        pcs_words_add(config, PCS_SIMGRID_FULL_UPDATE);
+    return rc;
+}
+
 enum pcs_status pcs_launcher_options_adopt(struct pcs_launcher_options *launcher,
                                            struct pcs_scenario *scenario, struct pcs_error *error)
 {
-    struct pcs_words config = {0};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words config = {};
 
     if (!launcher->was_asked && ask(launcher, error) != PCS_OK)
         return PCS_FAILED;
-    if (launcher->words.items_n > 0 && read_config(scenario, &config, error) < 0) {
-        pcs_words_fini(&config);
+    if ((launcher->words.items_n > 0 || scenario->simgrid_options.text) &&
+        read_settings(scenario, &config, error) < 0)
         return PCS_FAILED;
-    }
     char *text = pcs_simgrid_options_join_stored(&launcher->words, &config);
-    pcs_simgrid_options_expect(scenario, text);
+    pcs_simgrid_options_expect(scenario, text, &config);
     free(text);
-    pcs_words_fini(&config);
     return PCS_OK;
 }
 

@@ -1,17 +1,34 @@
 #include "sim/scenario/simgrid_options.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/key.h"
 
-void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text)
+void pcs_simgrid_options_adopt(struct pcs_scenario *scenario, const char *text)
 {
-    struct pcs_simgrid_options *options = &scenario->simgrid_options;
+    free(scenario->simgrid_options.text);
+    scenario->simgrid_options.text = *text ? pcs_text_copy(text) : NULL;
+    scenario->matches_launcher = true;
+}
 
-    if (!options->text && *text)
-        options->text = pcs_text_copy(text);
-    scenario->matches_launcher = !options->text || strcmp(options->text, text) == 0;
+/* A stored run of an earlier release can state the full update, which needs no option today. */
+void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text,
+                                const struct pcs_words *config)
+{
+    const char *stated = scenario->simgrid_options.text;
+    const char *update = pcs_simgrid_options_find(config, PCS_SIMGRID_UPDATE);
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words given = {};
+
+    if (update && strcmp(update, "Full") == 0)
+        pcs_simgrid_options_add(&given, PCS_SIMGRID_FULL_UPDATE);
+    pcs_simgrid_options_add(&given, text);
+    char *with_update = pcs_simgrid_options_join(&given);
+    scenario->matches_launcher = false;
+    if (!stated || strcmp(stated, text) == 0 || strcmp(stated, with_update) == 0)
+        pcs_simgrid_options_adopt(scenario, text);
+    free(with_update);
 }
 
 bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario)

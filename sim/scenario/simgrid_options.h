@@ -17,8 +17,12 @@ struct pcs_simgrid_options {
 
 struct pcs_scenario;
 
-/** Record that the launcher adds the options @p text, unless the scenario states other ones. */
-void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text);
+/** Record that the launcher adds the options @p text. */
+void pcs_simgrid_options_adopt(struct pcs_scenario *scenario, const char *text);
+
+/** The same, unless the scenario states other ones. @param config  the platform's settings */
+void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text,
+                                const struct pcs_words *config);
 
 /** @return whether a run would need options on smpirun's command line */
 bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario);

@@ -199,7 +199,7 @@ int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run 
     if (pcs_sweep_scenario(plan->sweep, run->index, scenario, error) < 0)
         return -1;
     if (run->machine == PCS_ON_SMPI)
-        pcs_simgrid_options_expect(
+        pcs_simgrid_options_adopt(
             scenario, pcs_dictionary_key(&plan->simgrid_options, run->simgrid_options));
     return 0;
 }

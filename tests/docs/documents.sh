@@ -65,7 +65,7 @@ for plot in README/experiment/plots/tradeoff.svg studies/plots/map.svg studies/p
 done
 # The staleness and throughput under smpirun, which readme.py also expects of the built-in machine.
 [ ! -e README ] || cut -d, -f14,15,32 README/experiment/solo/summary.csv |
-    grep -qxF 1.3691341298189432,4,62.61744172282554 ||
+    grep -qxF 1.3691341298189432,4,62.617441722824964 ||
     fail "the README's smpirun has another result"
 [ ! -e validation ] || python3 -B "$PCS_SOURCE/tests/tools/validate/validation_page.py" validation/validate/validate.csv ||
     fail "docs/evidence/validation.csv is not what pcollsim validate writes"

@@ -15,6 +15,7 @@
 #include "sim/cli/platform/benchmark_notes.h"
 #include "sim/cli/platform/platform_check.h"
 #include "sim/cli/platform/platform_fit.h"
+#include "sim/cli/platform/program_costs.h"
 #include "sim/cli/platform/scenario_operand.h"
 #include "sim/scenario/network/cluster_file.h"
 #include "sim/scenario/network/cluster_name.h"
@@ -98,8 +99,13 @@ static int read_scenario(const struct platform_options *values, const char *mode
 static int print_platform(const void *context, FILE *out)
 {
     const struct pcs_scenario *scenario = context;
+    struct pcs_platform_spec spec = scenario->platform;
+    char *costs = pcs_program_costs_xml(scenario);
 
-    return pcs_platform_write(&scenario->platform, scenario->ranks, out);
+    spec.properties = costs;
+    const int rc = pcs_platform_write(&spec, scenario->ranks, out);
+    free(costs);
+    return rc;
 }
 
 static int print_hosts(const void *context, FILE *out)
@@ -311,7 +317,8 @@ const struct pcs_command pcs_command_platform = {
                        "  a file with the output of " PCS_BENCHMARK_TOOLS ".\n"
                        "\n"
                        "SCENARIO is a scenario file, a result folder or a shipped name. Its\n"
-                       "network is written with its ranks, placement and seed, for plain smpirun.",
+                       "network is written with its ranks, placement, seed and costs, for plain\n"
+                "smpirun.",
             .options = options,
             .operands_min = 1,
             .operands_max = 1,

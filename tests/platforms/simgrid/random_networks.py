@@ -97,16 +97,15 @@ class Case(smpirun_case.Case):
         return [abs(a - b) for a, b in zip(ours, take_times("out"), strict=True)]
 
     def assert_machines_agree(self, job):
-        """By default, SimGrid may share links wrongly after simultaneous events, as
-        sim/machine/README.md explains. Each such time must agree if it updates all links, which
-        also rounds the other times differently."""
+        """SimGrid's full update rounds times otherwise than the built-in machine. Each such time
+        must agree under the lazy update, which rounds alike."""
         self.pcollsim("run", self.write("job.yaml", job), "--machine", "built-in", "-o", "out")
         ours = take_times("out")
         self.assertEqual(len(ours), job["ranks"] * job["steps"])
         self.pcollsim("platform", "job.yaml", "-o", "net.xml", "--hostfile", "net.hosts")
-        lazy = self.distances_s(ours, job["ranks"])
-        if max(lazy) >= NEAR_S:
-            full = self.distances_s(ours, job["ranks"], "--cfg=network/optim:Full")
+        full = self.distances_s(ours, job["ranks"])
+        if max(full) >= NEAR_S:
+            lazy = self.distances_s(ours, job["ranks"], "--cfg=network/optim:Lazy")
             self.assertLess(max(map(min, lazy, full)), NEAR_S)
 
     def check_networks(self, seeds):

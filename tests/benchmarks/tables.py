@@ -1,4 +1,4 @@
-"""The manual shows the tables that staleness.py and networks.py print."""
+"""The manual shows the tables that the scripts in benchmarks print."""
 import subprocess
 import sys
 import unittest
@@ -38,6 +38,14 @@ class Tables(Case):
     @costly
     def test_networks(self):
         self.assert_shown("network-models.md", "networks.py")
+
+
+class Predictions(Case):
+    maxDiff = None
+    assert_shown = Tables.assert_shown
+
+    def test_predictions(self):
+        self.assert_shown("network-models.md", "predictions.py")
 
 
 if __name__ == "__main__":

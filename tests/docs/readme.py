@@ -43,7 +43,7 @@ class Readme(Case):
         self.assertIn(row, self.pcollsim("report", "run"))
         staleness = self.value("staleness_mean", "solo", "run")
         self.assert_near(staleness, 1.3691341298189432, 1e-9)  # as smpirun stores it
-        self.assert_near(self.value("throughput_job", "solo", "run"), 62.61744172282554, 1e-9)
+        self.assert_near(self.value("throughput_job", "solo", "run"), 62.617441722824964, 1e-9)
         self.assertIn(f"gradients are {staleness:.1f} steps late on average", one_line(README))
 
     def test_two_copies_run_at_ten_gigabytes_per_second(self):
@@ -77,6 +77,21 @@ class Readme(Case):
                       one_line(README))
         for routing in "static", "adaptive":
             self.assertGreater(*speedups("edr-fat-tree", {"routing": routing}))
+
+    @costly
+    def test_a_slower_allreduce_ends_solos_lead(self):
+        def allreduce_s(cost):
+            self.pcollsim("run", EXAMPLES / "solo-aries.yaml", "--set=collective.kind=sync",
+                          "--set=workload.compute=0s", "--set=steps=4", "-o", cost,
+                          f"--set=costs.reduce={cost}")
+            return self.value("step_time_s", "sync", cost)
+
+        usual_s = allreduce_s("0.15ns")
+        factor = allreduce_s("0.53ns") / usual_s
+        solo, pipelined = self.on_aries("costs.reduce=0.53ns")
+        for words in (f"It takes {1e3 * usual_s:.1f} ms", f"At {factor:.1f} times that",
+                      f"ties with `pipe-sgd`: {solo:.2f} against {pipelined:.2f}"):
+            self.assertIn(words, one_line(README))
 
     @costly
     def test_solo_loses_because_of_its_copies(self):

@@ -136,8 +136,8 @@ int pcs_platform_describe(const struct pcs_platform_spec *spec, enum pcs_placeme
     if (layout->hosts > 1)
         print_pairs(network, out);
     if (spec->gpus > 0) {
-        print_times("inside", &spec->inside, layout->charged[PCS_WAY_INSIDE], out);
-        print_times("between", &spec->between, layout->charged[PCS_WAY_BETWEEN], out);
+        print_times("inside", &spec->inside, layout->charged[0][PCS_WAY_INSIDE], out);
+        print_times("between", &spec->between, layout->charged[0][PCS_WAY_BETWEEN], out);
         fprintf(out, "%27s %15s %16s\n", "bytes", "inside nodes", "between nodes");
         for (int bytes = 8; bytes <= 1 << 29; bytes *= 8)
             fprintf(out, "%27d %12.4g us %13.4g us\n", bytes, time_us(&spec->inside, bytes),

@@ -152,16 +152,25 @@ bool pcs_times_are_equal(const struct pcs_times *a, const struct pcs_times *b)
     return is_equal;
 }
 
+static bool charge_alike(const struct pcs_layout *a, const struct pcs_layout *b, enum pcs_way way)
+{
+    for (int i = 0; i < PCS_GPU_PARTITIONS_MAX; i++) {
+        if (a->charged[i][way] != b->charged[i][way])
+            return false;
+    }
+    return true;
+}
+
 static bool have_same_costs(const struct comparison *c)
 {
     const struct pcs_layout *a = &c->a.layout, *b = &c->b.layout;
     const bool uses_inside = c->of_places.n > c->of_hosts.n, uses_between = c->of_hosts.n > 1;
 
     if (uses_inside && (!pcs_times_are_equal(&a->spec.inside, &b->spec.inside) ||
-                        a->charged[PCS_WAY_INSIDE] != b->charged[PCS_WAY_INSIDE]))
+                        !charge_alike(a, b, PCS_WAY_INSIDE)))
         return false;
     if (uses_between && (!pcs_times_are_equal(&a->spec.between, &b->spec.between) ||
-                         a->charged[PCS_WAY_BETWEEN] != b->charged[PCS_WAY_BETWEEN]))
+                         !charge_alike(a, b, PCS_WAY_BETWEEN)))
         return false;
     if (uses_between && a->spec.node_bytes_per_s != b->spec.node_bytes_per_s)
         return false;

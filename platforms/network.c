@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <math.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #include "platforms/model.h"
 #include "platforms/named.h"
@@ -91,6 +92,23 @@ static int add_links(struct pcs_network *network, const struct pcs_links *links)
     return 0;
 }
 
+static int add_views(struct pcs_network *network)
+{
+    const int n = network->layout.spec.last_partition;
+
+    if (n == 0)
+        return 0;
+    struct pcs_network *views = calloc((size_t)n, sizeof *views);
+    if (!views)
+        return -1;
+    for (int i = 0; i < n; i++) {
+        views[i] = *network;
+        views[i].partition = i + 1;
+    }
+    network->views = views;
+    return 0;
+}
+
 struct pcs_network *pcs_network_create(const struct pcs_platform_spec *spec, int ranks)
 {
     struct pcs_network *network = calloc(1, sizeof *network);
@@ -107,7 +125,7 @@ struct pcs_network *pcs_network_create(const struct pcs_platform_spec *spec, int
     network->model = pcs_model_find(spec);
     network->calibration = links->calibration;
     pcs_calibration_scale(&network->calibration, network->layout.spec.scale, spec->header_bytes);
-    if (add_links(network, links) < 0) {
+    if (add_links(network, links) < 0 || add_views(network) < 0) {
         pcs_network_destroy(network);
         errno = ENOMEM;
         return NULL;
@@ -117,9 +135,18 @@ struct pcs_network *pcs_network_create(const struct pcs_platform_spec *spec, int
 
 void pcs_network_destroy(struct pcs_network *network)
 {
-    if (network)
-        free(network->links);
+    if (!network)
+        return;
+    free(network->links);
+    free(network->views);
     free(network);
+}
+
+const struct pcs_network *pcs_network_of_partition(const struct pcs_network *network, int partition)
+{
+    if (!network->views || partition < 1)
+        return network;
+    return &network->views[MIN(partition, network->layout.spec.last_partition) - 1];
 }
 
 const struct pcs_link *pcs_network_links(const struct pcs_network *network, int *n)
@@ -265,7 +292,7 @@ void pcs_network_costs(const struct pcs_network *network, enum pcs_way way, size
     if (way != PCS_WAY_ANY)
         find_line(way == PCS_WAY_INSIDE ? &network->layout.spec.inside
                                         : &network->layout.spec.between,
-                  network->layout.charged[way], (double)bytes, costs);
+                  network->layout.charged[network->partition][way], (double)bytes, costs);
 }
 
 static double add_transfer_s(double seconds, const struct pcs_path *path,

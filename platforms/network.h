@@ -84,6 +84,15 @@ struct pcs_path {
 };
 struct pcs_path pcs_network_path(const struct pcs_network *network, int from, int to);
 
+/**
+ * The costs of a message on GPUs depend on the groups of its round (sim/pcoll/group/grouping.h).
+ *
+ * @return the same links with the costs of @p partition, borrowed from @p network, which itself has
+ *         those of partition 0
+ */
+const struct pcs_network *pcs_network_of_partition(const struct pcs_network *network,
+                                                   int partition);
+
 /** The class of that way. */
 enum pcs_way pcs_network_way(const struct pcs_network *network, int from, int to);
 

@@ -8,13 +8,14 @@
  * not charged.
  *
  * Times by size are the spec's, for each class of way. Two things are worked out from the number of
- * nodes, both for messages at full rate, those of the last line (docs/reference/platforms.md):
+ * nodes in a round's groups, both for messages at full rate, those of the last line
+ * (docs/reference/platforms.md):
  *  - The data of an allreduce moves inside and between nodes at the same time. The class that is
  *    done earlier hides behind the other, but for a sixteenth. That time is deducted from the
  *    ports, so NICs and uplinks keep their rate. Only a two-level allreduce may hide its NICs,
  *    because its load on them is known.
  *  - Between nodes it goes around a ring of all GPUs, from `ring_nodes` nodes on, which takes more
- *    bytes than the schedule sends.
+ *    bytes than the schedule sends. That does not hold for direct exchanges, such as gossip's.
  */
 #include "platforms/model.h"
 
@@ -80,31 +81,33 @@ static double exchange_mb_per_s(const struct pcs_platform_spec *spec)
 }
 
 /** @return whether a two-level allreduce needs no NIC or uplink for longer than its ports */
-static bool ports_cover_nics(const struct pcs_layout *layout, double inside_s, double between_s)
+static bool ports_cover_nics(const struct pcs_layout *layout, int nodes, double inside_s,
+                             double between_s)
 {
-    const int nodes = layout->nodes;
-    const bool is_tapered = layout->spec.taper > 1 && nodes > layout->spec.leaf_hosts;
-    const bool may_fold = layout->spec.group_nodes == 0 && nodes / (nodes & -nodes) > 3;
+    const bool is_tapered = layout->spec.taper > 1 && layout->nodes > layout->spec.leaf_hosts;
+    const bool may_fold = nodes / (nodes & -nodes) > 3;
 
     return !is_tapered && inside_s >= (may_fold ? FOLDED_LOAD : 1) * between_s;
 }
 
 /** Bytes at full rate that are charged for each byte of a message. */
-static void charge(struct pcs_layout *layout)
+static void charge(const struct pcs_layout *layout, const struct pcs_gpu_partition *groups,
+                   double charged[PCS_WAYS])
 {
     const struct pcs_platform_spec *spec = &layout->spec;
-    const double nodes = spec->group_nodes > 0 ? spec->group_nodes : layout->nodes;
+    const double nodes = groups->nodes > 0 ? groups->nodes : layout->nodes;
     const double used = spec->ranks_per_node, ranks = nodes * used;
-    double *inside = &layout->charged[PCS_WAY_INSIDE], *between = &layout->charged[PCS_WAY_BETWEEN];
+    double *inside = &charged[PCS_WAY_INSIDE], *between = &charged[PCS_WAY_BETWEEN];
 
     *inside = *between = 1;
     if (layout->nodes < 2)
         return;
-    if (nodes >= spec->ring_nodes)
+    if (!groups->is_direct && nodes >= spec->ring_nodes)
         *between = (ranks - 1) / ranks * nodes / (nodes - 1);
-    const bool has_two_levels = spec->traffic == PCS_TRAFFIC_TWO_LEVELS && layout->has_whole_nodes;
+    const bool has_two_levels =
+        groups->traffic == PCS_TRAFFIC_TWO_LEVELS && layout->has_whole_nodes;
     /* A ring uses ports and NICs at once, so ports that are slower than NICs cannot be hidden. */
-    if (spec->traffic == PCS_TRAFFIC_OTHER ||
+    if (groups->traffic == PCS_TRAFFIC_OTHER ||
         (!has_two_levels && mb_per_s(&spec->inside) < mb_per_s(&spec->between)))
         return;
     const double inside_s = (used - 1) / used / mb_per_s(&spec->inside);
@@ -112,7 +115,7 @@ static void charge(struct pcs_layout *layout)
        greater load on the ports. */
     const double nic_mb_per_s = has_two_levels ? exchange_mb_per_s(spec) : mb_per_s(&spec->between);
     const double between_s = *between * (nodes - 1) / nodes / used / nic_mb_per_s;
-    if (has_two_levels && ports_cover_nics(layout, inside_s, between_s))
+    if (has_two_levels && ports_cover_nics(layout, (int)nodes, inside_s, between_s))
         *between *= HIDDEN;
     else
         *inside -= (1 - HIDDEN) * (inside_s < between_s ? 1 : between_s / inside_s);
@@ -143,7 +146,8 @@ static int lay_out(struct pcs_layout *layout, struct pcs_error *error)
                    nic_mb_per_s / spec->taper * spec->leaf_hosts, 0);
     layout->bisection_mb_per_s =
         (double)(layout->nodes / 2) * spec->gpus * nic_mb_per_s / (leaves > 1 ? spec->taper : 1);
-    charge(layout);
+    for (int i = 0; i <= spec->last_partition; i++)
+        charge(layout, &spec->partitions[i], layout->charged[i]);
     snprintf(layout->title, sizeof layout->title,
              "%d nodes of %d GPUs, each with a NIC; leaf switches of %d nodes, %d:1 tapered.",
              layout->nodes, spec->gpus, spec->leaf_hosts, spec->taper);

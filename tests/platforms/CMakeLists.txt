@@ -32,6 +32,7 @@ target_link_libraries(pcollsim_with_torus PRIVATE pcs_compare pcs_sweep pcs_vali
 pcs_add_python_test(networks.py PARTS platforms)
 pcs_add_python_test(new_model.py PARTS platforms)
 pcs_add_python_test(gpu_fit.py PARTS platforms SANITIZED_LONG)
+pcs_add_python_test(gpu_groups.py PARTS platforms groups rounds SANITIZED_LONG)
 pcs_add_python_test(gpu_links.py PARTS platforms scenario SANITIZED_LONG)
 pcs_add_python_test(link_bandwidth.py PARTS platforms scenario machine rounds QUICK TIMEOUT 300)
 pcs_add_python_test(reduce_cost.py PARTS platforms SANITIZED_LONG QUICK TIMEOUT 300)

@@ -152,9 +152,9 @@ class Policies(Defaults):
 
 
 class Nodes(Defaults):
-    def test_gossip_costs_as_much_as_an_allreduce_of_two_nodes(self):
+    def test_gossip_costs_as_much_as_an_allreduce_of_two_nodes_without_a_ring(self):
         job = self.job(**GPUS, collective={"kind": "sync", "bytes": "400MB"})
-        pair_s = self.time_s(job, "ranks=16")
+        pair_s = self.time_s(job, "ranks=16", "platform.ring_nodes=3")
         for ranks in 16, 32, 128:
             for kind in "gossip", "sgp":
                 self.assert_near(self.time_s(job, f"ranks={ranks}", f"collective.kind={kind}"),

@@ -66,6 +66,12 @@ enum pcoll_port {
  * engine, and takes the ports of further collectives for the blocks of its other partitions. */
 enum pcoll_port_kind { PCOLL_PORT_BLOCKS, PCOLL_PORT_TOKENS, PCOLL_PORT_REPORTS, PCOLL_PORT_KINDS };
 
+/** @return the partition whose blocks come to @p port, if the engine's collective has groups */
+static inline int pcoll_port_partition(int port)
+{
+    return port < PCOLL_PORT_COLLECTIVES ? 0 : (port - PCOLL_PORT_COLLECTIVES) / PCOLL_PORT_KINDS;
+}
+
 /** Where messages of one kind come in. */
 struct pcoll_inbox {
     int port;                      /**< the same on all ranks, >= 0 */

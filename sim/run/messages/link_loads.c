@@ -47,12 +47,12 @@ static struct pcs_link_loss find_degradation(const struct pcs_network *network,
 }
 
 struct pcs_link_loss pcs_link_loads_start(struct pcs_link_loads *loads, int from, int to,
-                                          size_t sent_bytes, uint64_t bytes)
+                                          int partition, size_t sent_bytes, uint64_t bytes)
 {
     struct pcs_message_costs costs;
     struct pcs_route route;
-    pcs_network_costs(loads->network, pcs_network_way(loads->network, from, to), sent_bytes,
-                      &costs);
+    pcs_network_costs(pcs_network_of_partition(loads->network, partition),
+                      pcs_network_way(loads->network, from, to), sent_bytes, &costs);
     pcs_network_shared_route(loads->network, from, to, &route);
     const double wire_bytes =
         (double)(sent_bytes + PCS_SMPI_ENVELOPE_BYTES) / costs.bandwidth_factor;

@@ -34,12 +34,13 @@ void pcs_link_loads_fini(struct pcs_link_loads *loads);
 /**
  * A message starts on the route between two places.
  *
+ * @param partition   of its round; see pcs_network_of_partition()
  * @param sent_bytes  as simulated
  * @param bytes       that it stands for, which are more with platform.scale
  * @return what it would lose even alone, because its narrowest link is degraded
  */
 struct pcs_link_loss pcs_link_loads_start(struct pcs_link_loads *loads, int from, int to,
-                                          size_t sent_bytes, uint64_t bytes);
+                                          int partition, size_t sent_bytes, uint64_t bytes);
 void pcs_link_loads_end(struct pcs_link_loads *loads, int from, int to);
 
 /** Count a loss on the critical path of a round. */

@@ -70,14 +70,17 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
 
 /* Groups that straddle nodes differ from each other. The durations are those of the first one that
    does, which the others come to wait for, and the bounds allow for the rest. */
-static enum pcs_status time_level(const struct calibrator *c, int size,
+static enum pcs_status time_level(const struct calibrator *c, int level,
                                   struct pcs_durations *durations, struct pcs_error *error)
 {
+    const struct pcs_levels *levels = &c->job.scenario.collective.levels;
     struct pcs_exchange exchange = pcs_probed_job_exchange(&c->job, 0);
+    const int size = levels->at[level].size;
     const int ranks = exchange.ranks, node = exchange.spec.node_ranks;
     const bool straddles =
         node > 1 && node < ranks && size < ranks && size % node != 0 && node % size != 0;
     const int first = straddles ? node / size * size : 0;
+    exchange.network = pcs_network_of_partition(exchange.network, levels->n - 1 - level);
     exchange.ranks = size;
     exchange.places += first;
     exchange.spec.node_ranks -= first;
@@ -96,7 +99,7 @@ static enum pcs_status time_levels(const struct calibrator *c, struct pcs_durati
     const struct pcs_levels *levels = &c->job.scenario.collective.levels;
     enum pcs_status status = PCS_OK;
     for (int i = 0; i < levels->n && status == PCS_OK; i++)
-        status = time_level(c, levels->at[i].size, &durations[i], error);
+        status = time_level(c, i, &durations[i], error);
     return status;
 }
 

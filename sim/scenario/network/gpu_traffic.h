@@ -6,7 +6,7 @@
 
 #include "sim/scenario/scenario.h"
 
-/** Set `platform.traffic` of a scenario that has passed its checks. Blocks.
+/** Set `platform.partitions` of a scenario that has passed its checks. Blocks.
  *  @return 0, or -1 with @p error */
 int pcs_gpu_traffic_find(struct pcs_scenario *scenario, struct pcs_error *error);
 

@@ -16,4 +16,12 @@ double pcs_estimate_sparse_bytes(const struct pcs_scenario *scenario, enum pcs_s
 /** @return the entries of synthetic gradients that all ranks together draw in a step */
 double pcs_estimate_drawn_entries(const struct pcs_scenario *scenario);
 
+/** What all ranks together do in the lead-in. */
+struct pcs_lead_in_work {
+    double steps;
+    double drawn;           /**< entries of gradients */
+    double listed, scanned; /**< elements of residuals that are lists, or else vectors */
+};
+struct pcs_lead_in_work pcs_estimate_lead_in(const struct pcs_scenario *scenario);
+
 #endif

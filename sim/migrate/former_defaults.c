@@ -51,6 +51,11 @@ unsigned pcs_former_default_of(const char *path)
     return 0;
 }
 
+bool pcs_was_any_positive_number(const char *path)
+{
+    return strcmp(path, "gradients.freedom") == 0;
+}
+
 int pcs_former_defaults_state(unsigned set, struct pcs_document *document, struct pcs_node *root,
                               struct pcs_error *error)
 {

@@ -30,6 +30,9 @@ unsigned pcs_former_defaults_of_format_1(void);
  *  @return the set that a stored sweep keeps */
 unsigned pcs_former_defaults_of_stored_sweep(bool is_of_release_1);
 
+/** @return whether the key @p path has got its minimum since release 2.0.0 */
+bool pcs_was_any_positive_number(const char *path);
+
 /** State the former values of a set of keys in a scenario. @return 0, or -1 with @p error */
 int pcs_former_defaults_state(unsigned set, struct pcs_document *document, struct pcs_node *root,
                               struct pcs_error *error);

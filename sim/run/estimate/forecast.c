@@ -99,7 +99,8 @@ static double remedy_s(const struct pcs_forecast *forecast, const struct remedy 
     struct pcs_scenario s = *runs.scenario;
 
     if ((remedy->drops_steps && forecast->varies_trace) ||
-        (remedy->scale && forecast->varies_scale) || remedy->scale > pcs_estimate_scale_max(&s))
+        (remedy->scale && forecast->varies_scale) ||
+        (remedy->scale && !pcs_estimate_may_advise_scale(&s, remedy->scale)))
         return INFINITY;
     if (remedy->drops_steps)
         s.trace = PCS_TRACE_ROUNDS;

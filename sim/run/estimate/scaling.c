@@ -2,7 +2,8 @@
 
 #include <math.h>
 
-#define SCALE_MAX 4096
+#include "sim/scenario/scale.h"
+
 /* What must be left for each rank, because headers are not scaled and entries are whole. */
 #define BYTES_MIN 256
 #define SELECTED_MIN 2
@@ -16,12 +17,12 @@ static bool accepts_scale(const struct pcs_scenario *s)
            !pcs_kind_has_servers(c->kind) && !pcs_schedule_is_of_smpi(c->schedule);
 }
 
-int pcs_estimate_scale_max(const struct pcs_scenario *s)
+bool pcs_estimate_may_advise_scale(const struct pcs_scenario *s, int scale)
 {
-    if (!accepts_scale(s))
-        return 1;
+    if (!accepts_scale(s) || !pcs_scale_keeps_counts(s, scale))
+        return false;
     double parts = (double)s->collective.bytes / BYTES_MIN;
     if (pcs_is_sparse(s))
         parts = fmin(parts, (double)pcs_sparse_k(s) / SELECTED_MIN);
-    return (int)fmax(fmin(parts / s->ranks / s->replica_gpus, SCALE_MAX), 1);
+    return scale <= parts / s->ranks / s->replica_gpus;
 }

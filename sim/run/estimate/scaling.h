@@ -6,7 +6,9 @@
 
 #include "sim/scenario/scenario.h"
 
-/** @return the largest scale that is accepted and hardly changes the result; at least 1 */
-int pcs_estimate_scale_max(const struct pcs_scenario *scenario);
+constexpr int PCS_SCALE_MAX = 4096;
+
+/** @return whether @p scale, from 2 to PCS_SCALE_MAX, is accepted and hardly changes the result */
+bool pcs_estimate_may_advise_scale(const struct pcs_scenario *scenario, int scale);
 
 #endif

@@ -256,6 +256,12 @@ void pcs_delay_restart(struct pcs_delay *delay, uint64_t seed)
     restart_inner_streams(&delay->top, seed);
 }
 
+void pcs_delay_branch(struct pcs_delay *delay, uint64_t seed, uint32_t steps)
+{
+    pcs_delay_restart(delay, seed);
+    delay->next.number *= steps;
+}
+
 double pcs_delay_next(struct pcs_delay *delay, double now_s, double work_s)
 {
     return pcs_delay_draw(delay, delay->next.number, now_s, work_s);

@@ -130,6 +130,10 @@ struct pcs_delay *pcs_delay_create_on_node(const struct pcs_delay_spec *spec, ui
 /** Continue a sampler of a model without ties as if it had been created with @p seed. */
 void pcs_delay_restart(struct pcs_delay *delay, uint64_t seed);
 
+/** Continue a sampler that has drawn one step with the random numbers of @p seed, and with a
+ *  replayed sequence where it would be after @p steps such steps. It keeps what it remembers. */
+void pcs_delay_branch(struct pcs_delay *delay, uint64_t seed, uint32_t steps);
+
 /** As pcs_delay_next(), for a caller whose steps have several parts or are skipped.
  *  @param step  at least that of the previous draw */
 double pcs_delay_draw(struct pcs_delay *delay, uint32_t step, double now_s, double work_s);

@@ -13,9 +13,6 @@
 /** A smaller gain is not worth the trouble. */
 #define PCS_GAIN_MIN 0.05
 
-/** The steps from which `workload.compute_limit: auto` finds its limit. They drop nothing. */
-#define PCS_LIMIT_WARMUP 50
-
 /** @param job_steps_per_s  see pcs_job_steps_per_s() @return gradients per second */
 static inline double pcs_goodput(int ranks, double job_steps_per_s, double counted_share)
 {
@@ -27,16 +24,6 @@ static inline double pcs_goodput(int ranks, double job_steps_per_s, double count
 static inline double pcs_counted_share(double uncounted_gradients, double dropped_compute)
 {
     return (1 - uncounted_gradients) * (dropped_compute > 0 ? 1 - dropped_compute : 1);
-}
-
-/** The column compute_dropped leaves out the steps in which an automatic limit is found.
- *  @return the share of the computing that was dropped in all steps after the warm-up */
-static inline double pcs_dropped_after_warmup(double compute_dropped, uint32_t steps,
-                                              uint32_t warmup, bool has_auto_limit)
-{
-    if (!has_auto_limit || warmup >= PCS_LIMIT_WARMUP || steps <= PCS_LIMIT_WARMUP)
-        return compute_dropped;
-    return compute_dropped * (steps - PCS_LIMIT_WARMUP) / (steps - warmup);
 }
 
 #endif

@@ -2,34 +2,12 @@
  * The caveat short-run. Each sign returns whether it applies, and then writes its cause and cure.
  */
 #include "analysis/finding/conditions.h"
-#include "analysis/finding/goodput.h"
 
 #define SEED_SPREAD_MAX 0.25
 #define RARE_DELAYS_MIN 10
 /* The advice aims at this many. */
 #define RARE_DELAYS_WANTED 40
-#define SEARCH_SHARE_MAX 0.05
 #define LONGER_FACTOR 4.0
-
-static bool measures_search(const struct pcs_evidence *e, struct pcs_string *out)
-{
-    const struct pcs_length_signs *length = &e->length;
-    const double searching = (double)PCS_LIMIT_WARMUP - length->warmup;
-    const uint32_t measured = length->steps - length->warmup;
-    /* A step without the limit takes as long as one of the baseline. */
-    const double excess =
-        e->baseline_name ? e->outcome.slowest_steps_per_s / e->baseline.slowest_steps_per_s - 1 : 0;
-
-    if (!length->has_auto_limit || searching <= 0 ||
-        !(searching > SEARCH_SHARE_MAX * measured || searching * excess > PCS_BIAS_MIN * measured))
-        return false;
-    pcs_caveat_say(out,
-                   "With %s, %.0f of the %u measured steps only search for the compute limit, and "
-                   "drop nothing. Set warmup: %d for all kinds%s.",
-                   e->name, searching, measured, PCS_LIMIT_WARMUP,
-                   length->steps < 2 * PCS_LIMIT_WARMUP ? ", and run more steps" : "");
-    return true;
-}
 
 static bool cuts_period(const struct pcs_evidence *e, struct pcs_string *out)
 {
@@ -113,8 +91,8 @@ enum pcs_caveat_weight pcs_check_short_run(const struct pcs_evidence *e, struct 
 {
     if (e->outcome.targets_n > 0)
         return PCS_CAVEAT_SILENT;
-    return measures_search(e, out) || cuts_period(e, out) || measures_empty_round(e, out) ||
-                   misses_rare_delays(e, out) || (!e->compares_latency && is_unsettled(e, out))
+    return cuts_period(e, out) || measures_empty_round(e, out) || misses_rare_delays(e, out) ||
+                   (!e->compares_latency && is_unsettled(e, out))
                ? PCS_CAVEAT_DECISIVE
                : PCS_CAVEAT_SILENT;
 }

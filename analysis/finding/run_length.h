@@ -12,10 +12,9 @@
 /** Zero-initialised, there is no sign. */
 struct pcs_length_signs {
     uint32_t steps;
-    bool has_scenario; /**< the next three members are known */
+    bool has_scenario; /**< the next two members are known */
     uint32_t warmup;
     uint32_t period; /**< the steps between two rounds of all ranks, with local steps */
-    bool has_auto_limit;
     double idle_share;
     double end_gap; /**< see pcs_end_gap(); 0 if it is small, or if more steps would not close it */
     bool is_gap_by_chance; /**< it is known that no lasting straggler makes that gap */

@@ -110,8 +110,6 @@ struct pcs_length_signs pcs_report_length_signs(const struct pcs_report *report,
     }
     signs.warmup = (uint32_t)fmin(fmax(pcs_run_warmup(first), 0), signs.steps);
     signs.period = period_of(first);
-    signs.has_auto_limit =
-        pcs_run_word_is(first, "workload.compute_limit", "auto") == PCS_TRUTH_YES;
     signs.rare_delays = pcs_run_rarest_delay(first, PCS_BIAS_MIN * step_s) * group->members_n *
                         (signs.steps - signs.warmup) * pcs_run_key_share(first);
     return signs;

@@ -30,6 +30,11 @@ static inline bool pcs_has_former_metrics(int64_t metrics_revision)
     return metrics_revision < 1;
 }
 
+/** Earlier releases than this one searched for an automatic compute limit in so many first steps
+ *  of the run itself. These dropped nothing, and the column compute_dropped leaves them out. */
+#define PCS_FIRST_EARLY_LIMIT_RELEASE 20100
+#define PCS_LIMIT_WARMUP 50
+
 /** Release 0.1.0 spelled a quorum as `candidates` and `trigger` instead of `drawn` and `arrivals`.
  *  @return the value of one of these keys in a run that has the other spelling, or NULL */
 const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path);

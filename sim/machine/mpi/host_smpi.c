@@ -158,6 +158,12 @@ void *pcs_smpi_share(struct pcoll_host *host, void *pointer)
     return host->world->shared;
 }
 
+void pcs_smpi_restart_clock(struct pcoll_host *host)
+{
+    pcoll_host_meet(host);
+    host->world->begin_s = simgrid_get_clock();
+}
+
 void pcs_smpi_set_local(void *pointer)
 {
     sg_actor_set_data(sg_actor_self(), pointer);

@@ -15,6 +15,9 @@
  */
 void *pcs_smpi_share(struct pcoll_host *host, void *pointer);
 
+/** Set the clock of all ranks to 0. Collective: yes. Blocks: until all ranks are there. */
+void pcs_smpi_restart_clock(struct pcoll_host *host);
+
 /**
  * Keep a pointer with the calling application, for callbacks to which MPI passes none of ours
  * (reduction operators).

@@ -11,21 +11,20 @@
 
 struct pcs_compute_limit;
 
-/** @return NULL when there is no memory */
-struct pcs_compute_limit *pcs_compute_limit_create(const struct pcs_scenario *scenario);
+/** @param limit_s  the scenario's own, or what limit_search.h has found for `auto`
+ *  @return NULL when there is no memory */
+struct pcs_compute_limit *pcs_compute_limit_create(const struct pcs_scenario *scenario,
+                                                   double limit_s);
 /** NULL is allowed. */
 void pcs_compute_limit_destroy(struct pcs_compute_limit *limit);
 
 /**
- * Cut the work of a step. A limit that has to be found first is known to a rank that begins step
- * PCS_LIMIT_WARMUP, when all ranks have ended the one before.
+ * Cut the work of a step.
  *
- * @param begin_s  when the step begins
- * @param ends_s   when each part of its work ends, from then on; ascending
+ * @param ends_s  when each part of its work ends, from the step's begin; ascending
  * @return seconds of the last part's end by which the work is shorter
  */
-double pcs_compute_limit_cut(struct pcs_compute_limit *limit, int rank, uint32_t step,
-                             double begin_s, const double *ends_s);
+double pcs_compute_limit_cut(struct pcs_compute_limit *limit, uint32_t step, const double *ends_s);
 
 /** @return the share of parts that was left out, of the steps that count; NAN without any */
 double pcs_compute_limit_dropped(const struct pcs_compute_limit *limit);

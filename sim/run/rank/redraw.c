@@ -4,6 +4,7 @@
 #include <sys/param.h>
 
 #include "analysis/finding/run_length.h"
+#include "sim/run/rank/limit_search.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rank/work.h"
 
@@ -28,15 +29,27 @@ static double draw_steps(struct pcs_work *work, uint32_t first, uint32_t end, do
     return clock_s;
 }
 
-/** @return the share that the scenario's fixed limit drops; NAN when out of memory */
-static double draw_dropped(const struct pcs_scenario *s)
+struct redrawing {
+    struct pcs_scenario scenario;
+    double *slowdowns;
+    struct pcs_limit_search *search; /* that chose the limit, or NULL */
+};
+
+static void release(struct redrawing *r)
 {
-    struct pcs_compute_limit *limit = pcs_compute_limit_create(s);
-    double *slowdowns = pcs_map_slowdowns(s, &(struct pcs_error){.text = ""});
-    bool has_memory = limit && slowdowns;
+    free(r->slowdowns);
+    free(r->search);
+}
+
+/** @return the share that a limit drops after the scenario's warm-up; NAN when out of memory */
+static double draw_dropped(const struct redrawing *r, double limit_s)
+{
+    const struct pcs_scenario *s = &r->scenario;
+    struct pcs_compute_limit *limit = pcs_compute_limit_create(s, limit_s);
+    bool has_memory = limit != NULL;
 
     for (int rank = 0; has_memory && rank < s->ranks; rank++) {
-        struct pcs_work *work = pcs_work_create(s, rank, slowdowns[rank], limit);
+        struct pcs_work *work = pcs_work_create(s, rank, r->slowdowns[rank], limit);
         has_memory = work != NULL;
         if (work)
             draw_steps(work, 0, s->steps, 0);
@@ -44,42 +57,52 @@ static double draw_dropped(const struct pcs_scenario *s)
     }
     const double dropped = has_memory ? pcs_compute_limit_dropped(limit) : (double)NAN;
     pcs_compute_limit_destroy(limit);
-    free(slowdowns);
     return dropped;
 }
 
-/* An automatic limit is not stored, but every limit that drops as many parts drops the same ones.
- */
-static void find_limit(struct pcs_scenario *s, double dropped)
+/* An automatic limit is not stored, so this bisects for it. With a search, the unknown is the
+   overhead of a step, which leaves far fewer limits to choose from.
+   @return the lowest or the highest limit that drops this share; NAN if none does */
+static double find_limit_s(const struct redrawing *r, double dropped, bool is_highest)
 {
-    double low_s = LIMIT_MIN_S, high_s = LIMIT_MAX_S;
+    double low_s = LIMIT_MIN_S, high_s = LIMIT_MAX_S, found_s = NAN, tried_s = NAN, excess = 0;
 
     for (int i = 0; i < BISECTIONS; i++) {
-        s->compute_limit_s = sqrt(low_s * high_s);
-        const double excess = draw_dropped(s) - dropped;
-        if (!(fabs(excess) > SHARE_TOLERANCE))
-            return;
-        *(excess > 0 ? &low_s : &high_s) = s->compute_limit_s;
+        const double middle_s = sqrt(low_s * high_s);
+        const double limit_s = r->search ? pcs_limit_search_best_s(r->search, middle_s) : middle_s;
+        if (limit_s != tried_s)
+            excess = draw_dropped(r, limit_s) - dropped;
+        tried_s = limit_s;
+        const bool fits = fabs(excess) <= SHARE_TOLERANCE;
+        found_s = fits ? limit_s : found_s;
+        *((fits ? is_highest : excess > 0) ? &low_s : &high_s) = middle_s;
     }
+    return found_s;
 }
 
 double pcs_redraw_dropped(const struct pcs_scenario *scenario, uint32_t steps, double dropped,
-                          uint32_t warmup)
+                          uint32_t first, uint32_t warmup)
 {
-    struct pcs_scenario s = pcs_scaled_scenario(scenario);
+    [[gnu::cleanup(release)]] struct redrawing r = {
+        .scenario = pcs_scaled_scenario(scenario),
+        .slowdowns = pcs_map_slowdowns(scenario, &(struct pcs_error){.text = ""})};
+    struct pcs_scenario *s = &r.scenario;
+    const bool is_auto = s->compute_limit_s == PCS_LIMIT_AUTO;
 
-    s.steps = steps;
-    if (s.compute_limit_s < 0) {
-        s.warmup = MAX(s.warmup, PCS_LIMIT_WARMUP);
-        warmup = MAX(warmup, PCS_LIMIT_WARMUP);
-        if (warmup < s.warmup) /* The stored share tells nothing about earlier steps. */
-            return NAN;
-        find_limit(&s, dropped);
-    }
-    if (!(fabs(draw_dropped(&s) - dropped) <= SHARE_TOLERANCE))
+    if (!r.slowdowns ||
+        (is_auto && first == 0 && !(r.search = pcs_limit_search_create(s, r.slowdowns, NULL))))
         return NAN;
-    s.warmup = warmup;
-    return draw_dropped(&s);
+    s->steps = steps;
+    s->warmup = MAX(s->warmup, first);
+    warmup = MAX(warmup, first);
+    const double low_s = is_auto ? find_limit_s(&r, dropped, false) : s->compute_limit_s;
+    /* All limits that drop as many parts drop the same ones, but not so in earlier steps. */
+    const double high_s = is_auto && warmup < s->warmup ? find_limit_s(&r, dropped, true) : low_s;
+    if (isnan(low_s) || !(fabs(draw_dropped(&r, low_s) - dropped) <= SHARE_TOLERANCE))
+        return NAN;
+    s->warmup = warmup;
+    const double share = draw_dropped(&r, low_s);
+    return high_s == low_s || draw_dropped(&r, high_s) == share ? share : (double)NAN;
 }
 
 /* A slow host scales the run and its continuation alike, so its factor is not needed. */

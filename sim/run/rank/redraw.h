@@ -12,10 +12,12 @@
  *
  * @param steps    that the run made
  * @param dropped  the share after the scenario's own warm-up, which the draws must reproduce
- * @return NAN if they do not, as when they depend on the time, or if memory ran out
+ * @param first    the first step that had the limit; 0 unless an earlier release stored the run
+ * @return NAN if they do not, as when they depend on the time, if they leave the answer open, or if
+ *         memory ran out
  */
 double pcs_redraw_dropped(const struct pcs_scenario *scenario, uint32_t steps, double dropped,
-                          uint32_t warmup);
+                          uint32_t first, uint32_t warmup);
 
 /**
  * Set the sign `lasting_part` of a recorder whose figures are known, if the run ends with a rank

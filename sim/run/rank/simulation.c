@@ -5,6 +5,7 @@
 
 #include "sim/run/rank/mapping.h"
 #include "sim/run/rank/redraw.h"
+#include "sim/run/rank/rehearsal.h"
 #include "sim/run/rank/servers/ledger.h"
 #include "sim/run/rank/servers/worker.h"
 #include "sim/run/rank/sparse.h"
@@ -33,16 +34,19 @@ static bool create_parts(struct pcs_simulation *sim)
     if (pcs_kind_has_servers(s->collective.kind) &&
         !(sim->ledger = pcs_ledger_create(&sim->scaled, sim->totals, sim->training)))
         return false;
-    if (s->compute_limit_s != 0 && !(sim->limit = pcs_compute_limit_create(s)))
+    if (s->compute_limit_s > 0 && !(sim->limit = pcs_compute_limit_create(s, s->compute_limit_s)))
         return false;
     return !has_draws(s) || (sim->draws = pcoll_draws_create(s->seed, s->ranks, pcs_drawn_n(s)));
 }
 
-static enum pcs_status add_policy(struct pcs_simulation *sim, struct pcs_simulation **simulation,
-                                  struct pcs_error *error)
+/* The parts that can fail for another reason than memory. */
+static enum pcs_status complete(struct pcs_simulation *sim, struct pcs_simulation **simulation,
+                                struct pcs_error *error)
 {
-    const enum pcs_status status = pcs_policy_create(sim->scenario, sim->recorder->policy,
-                                                     sim->recorder->stop, &sim->policy, error);
+    enum pcs_status status = pcs_policy_create(sim->scenario, sim->recorder->policy,
+                                               sim->recorder->stop, &sim->policy, error);
+    if (status == PCS_OK && sim->scenario->compute_limit_s == PCS_LIMIT_AUTO)
+        status = pcs_rehearsal_prepare(sim, error);
     if (status == PCS_OK)
         *simulation = sim;
     else
@@ -70,7 +74,7 @@ enum pcs_status pcs_simulation_create(const struct pcs_scenario *scenario,
         sim->own_allreduce = own_allreduce;
         sim->totals = pcs_totals_create(scenario, recorder);
         if (sim->totals && create_parts(sim))
-            return add_policy(sim, simulation, error);
+            return complete(sim, simulation, error);
     }
     pcs_simulation_destroy(sim);
     pcs_error_set(error, "out of memory");
@@ -88,6 +92,7 @@ void pcs_simulation_destroy(struct pcs_simulation *sim)
     pcs_sparse_board_destroy(sim->sparse);
     pcs_training_board_destroy(sim->training);
     pcs_compute_limit_destroy(sim->limit);
+    pcs_rehearsal_destroy(sim->rehearsal);
     pcoll_draws_destroy(sim->draws);
     pcs_totals_destroy(sim->totals);
     free(sim);
@@ -99,6 +104,8 @@ void pcs_simulation_destroy(struct pcs_simulation *sim)
 void pcs_simulation_rank(struct pcs_simulation *sim, struct pcoll_host *host)
 {
     struct pcs_record record;
+    if (sim->rehearsal)
+        pcoll_host_abort(host, "internal error: the machine has left out the rehearsal");
     if (sim->ledger) {
         pcs_worker_run(sim, host);
         return;

@@ -29,6 +29,7 @@ struct pcs_simulation {
     struct pcoll_draws *draws;           /* NULL when they cannot matter */
     struct pcs_policy *policy;           /* NULL: the rule is fixed */
     struct pcs_compute_limit *limit;     /* on computing; NULL: none */
+    struct pcs_rehearsal *rehearsal;     /* NULL, or what the machine must run first: rehearsal.h */
     struct pcs_training_board *training; /* NULL when nothing is trained */
     struct pcs_sparse_board *sparse;     /* NULL but for sparse collectives */
     struct pcs_ledger *ledger;           /* NULL but for parameter-server */

@@ -106,17 +106,31 @@ static struct pcs_step_work draw_slowest(struct pcs_work *work, uint32_t step, d
 
 struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s)
 {
-    const uint32_t parts = work->scenario->compute_parts;
     for (; work->next_step < step && pcs_skips_times(work->scenario); work->next_step++)
         draw_slowest(work, work->next_step, begin_s);
     work->next_step = step + 1;
     struct pcs_step_work slowest = draw_slowest(work, step, begin_s);
     if (work->limit) {
-        const double cut_s =
-            pcs_compute_limit_cut(work->limit, work->rank, step, begin_s, work->ends_s + parts);
+        const double cut_s = pcs_compute_limit_cut(work->limit, step, pcs_work_ends_s(work));
         slowest.work_s = fmax(slowest.work_s - cut_s, 0);
     }
     return slowest;
+}
+
+const double *pcs_work_ends_s(const struct pcs_work *work)
+{
+    return work->ends_s + work->scenario->compute_parts;
+}
+
+void pcs_work_leave_run(struct pcs_work *work)
+{
+    const struct pcs_scenario *s = work->scenario;
+
+    pcs_work_next(work, 0, 0);
+    for (int i = 0; i < work->gpus_n; i++) {
+        pcs_delay_branch(work->gpus[i].compute, ~s->seed, s->steps);
+        pcs_delay_branch(work->gpus[i].delay, ~s->seed, s->steps);
+    }
 }
 
 double pcs_backward_part(const struct pcs_collective_spec *collective, int bucket)

@@ -32,6 +32,13 @@ void pcs_work_destroy(struct pcs_work *work);
  *  unless pcs_skips_times() holds. */
 struct pcs_step_work pcs_work_next(struct pcs_work *work, uint32_t step, double begin_s);
 
+/** @return when each of the compute_parts of the last drawn step ends, without a limit */
+const double *pcs_work_ends_s(const struct pcs_work *work);
+
+/** Let a new work draw other times than the run's from step 1 on. Lasting draws, such as a rank's
+ *  speed, stay those of the run, and a trace continues after the run's last step. */
+void pcs_work_leave_run(struct pcs_work *work);
+
 /** @return the share of the backward pass that produces @p bucket: as measured, or by its size */
 double pcs_backward_part(const struct pcs_collective_spec *collective, int bucket);
 

@@ -4,6 +4,7 @@
 
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
+#include "sim/scenario/compute_parts.h"
 #include "sim/scenario/trace_copies.h"
 #include "workloads/distribution.h"
 
@@ -22,15 +23,6 @@ double pcs_run_copy_s(const struct pcs_scenario *s)
            (s->costs.copy_in_s_per_byte + s->costs.copy_out_s_per_byte);
 }
 
-/* A measured time is cut into equal parts, and the parts of a constant time are equal anyway. */
-uint32_t pcs_run_compute_draws(const struct pcs_scenario *s)
-{
-    const bool is_even =
-        s->compute.distribution == &pcs_constant || pcs_delay_find(&s->compute, &pcs_trace);
-
-    return is_even || s->compute_parts == 0 ? 1 : s->compute_parts;
-}
-
 double pcs_run_excess_share(const struct pcs_scenario *s, double on_time_share)
 {
     const struct pcs_collective_spec *c = &s->collective;
@@ -47,11 +39,9 @@ void pcs_run_complete_figures(const struct pcs_scenario *s, struct pcs_recorder 
     struct pcs_summary_figures *figures = &recorder->figures;
 
     figures->counted_share =
-        pcs_counted_share(1 - figures->counted_share,
-                          pcs_dropped_after_warmup(figures->compute_dropped, recorder->steps,
-                                                   s->warmup, s->compute_limit_s < 0));
+        pcs_counted_share(1 - figures->counted_share, figures->compute_dropped);
     figures->copy_s = pcs_run_copy_s(s);
-    figures->compute_draws = pcs_run_compute_draws(s);
+    figures->compute_draws = pcs_compute_draws(s);
     pcs_outcome_set_target(figures, s->train.target_loss, recorder->steps < s->steps);
 }
 
@@ -98,7 +88,6 @@ static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
         .steps = recorder->steps,
         .warmup = s->warmup,
         .has_scenario = true,
-        .has_auto_limit = s->compute_limit_s == PCS_LIMIT_AUTO,
         .period =
             levels->n > 0 ? levels->at[levels->n - 1].period : pcs_round_steps(&s->collective),
         .idle_share = recorder->figures.idle_fraction,

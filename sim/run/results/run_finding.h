@@ -12,9 +12,6 @@
 /** @return the time per step of the copies that collective.in_place would skip */
 double pcs_run_copy_s(const struct pcs_scenario *scenario);
 
-/** @return of how many independent draws the compute time of a step is the mean */
-uint32_t pcs_run_compute_draws(const struct pcs_scenario *scenario);
-
 /** @return the share of the gradients that is on time beyond what distinct arrivals would give */
 double pcs_run_excess_share(const struct pcs_scenario *scenario, double on_time_share);
 

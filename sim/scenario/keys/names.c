@@ -10,7 +10,7 @@ const struct pcs_name pcs_truths[] = {
     {false, "false", "no"}, {true, "true", "yes"}, {0, NULL, NULL}};
 
 const struct pcs_name pcs_limits[] = {
-    {PCS_LIMIT_AUTO, "auto", "chosen from the times of the first steps"}, {0, NULL, NULL}};
+    {PCS_LIMIT_AUTO, "auto", "the best one, which is found before the first step"}, {0, NULL, NULL}};
 
 const struct pcs_name pcs_no_limit[] = {{0, "none", "no limit"}, {0, NULL, NULL}};
 

@@ -48,8 +48,7 @@ static uint32_t find_typical_steps(const struct pcs_sequence *sequence, uint32_t
 
 static bool is_drawn(const struct pcs_comparison *c, int rule)
 {
-    return rule == 0 || (rule == c->answer.chosen &&
-                         pcs_compare_warmup_steps(&c->job.rules[rule].scenario) == 0);
+    return rule == 0 || rule == c->answer.chosen;
 }
 
 /* Message-level machines draw a distribution's times themselves, and so begin at its first step. */
@@ -64,8 +63,7 @@ static uint32_t choose_first_step(const struct pcs_comparison *c)
         if (c->plans[i].resample_machine != PCS_ON_ROUNDS)
             return 0;
         const struct pcs_segment segment = pcs_trial_first_steps(&trial, PCS_TIMELINE_STEPS);
-        const uint32_t steps = roundup(segment.steps + pcs_compare_warmup_steps(trial.rule),
-                                       pcs_round_steps(&trial.rule->collective));
+        const uint32_t steps = roundup(segment.steps, pcs_round_steps(&trial.rule->collective));
         needed = MAX(needed, steps);
     }
     return find_typical_steps(&c->first.sequence, needed);

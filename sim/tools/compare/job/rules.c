@@ -3,11 +3,12 @@
  */
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/yaml/yaml.h"
 #include "sim/kinds/rules/spelling.h"
-#include "sim/run/results/run_finding.h"
+#include "sim/scenario/compute_parts.h"
 #include "sim/tools/compare/job/delivery.h"
 #include "sim/tools/compare/job/rule_name.h"
 #include "sim/tools/compare/job/scenario_traces.h"
@@ -123,6 +124,9 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
         fprintf(out, "schedule: %s, ", pcs_schedule_name(all->schedule));
 }
 
+/* A run must hold whole periods. The comparison chooses their number later. */
+constexpr int LOADED_PERIODS = 64;
+
 static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_spec *all,
                      struct pcs_compare_rule *rule, bool has_buckets, struct pcs_error *error)
 {
@@ -148,7 +152,7 @@ static int load_rule(struct pcs_compare_job *job, const struct pcs_collective_sp
                   (unsigned long long)all->bytes);
     free(keys);
     if (period > 0)
-        pcs_words_add(&job->settings, "steps=%ld", period * (PCS_LIMIT_WARMUP + 1));
+        pcs_words_add(&job->settings, "steps=%ld", period * LOADED_PERIODS);
     const int rc = pcs_compare_load(job, &rule->scenario, error);
     while (job->settings.items_n > settings_n)
         free(job->settings.items[--job->settings.items_n]);
@@ -316,17 +320,11 @@ static void share_compute_parts(struct pcs_compare_job *job)
 {
     uint32_t parts = 0;
 
-    for (int i = 1; i < job->rules_n && !pcs_compare_replays(job); i++) {
-        const struct pcs_scenario *rule = &job->rules[i].scenario;
-        if (pcs_run_compute_draws(rule) != pcs_run_compute_draws(&job->rules[0].scenario))
-            parts = rule->compute_parts;
-    }
-    if (parts == 0)
-        return;
-    job->has_parts_of_rule = true;
-    job->source.compute_parts = parts;
+    for (int i = 1; i < job->rules_n && !pcs_compare_replays(job); i++)
+        parts = MAX(parts, job->rules[i].scenario.compute_parts);
+    job->has_parts_of_rule = pcs_compute_parts_adopt(&job->source, parts);
     for (int i = 0; i < job->rules_n; i++)
-        job->rules[i].scenario.compute_parts = parts;
+        pcs_compute_parts_adopt(&job->rules[i].scenario, parts);
 }
 
 static int add_default_rules(struct pcs_compare_job *job, struct pcs_error *error)

@@ -23,10 +23,10 @@ struct open_step {
 struct gathering {
     const struct pcs_compare_observer *observer;
     size_t ranks;
-    uint32_t first, steps; /* those before the first find the limit of drop-compute */
+    uint32_t steps;
     struct open_step *open;
-    uint32_t closed;       /* steps that are added up */
-    double begin_s, end_s; /* end of the last round before the first step, and of the last one */
+    uint32_t closed; /* steps that are added up */
+    double end_s;    /* of the last round */
     struct pcs_answer_sample sum;
     double *counted;
     bool lacks_memory;
@@ -76,7 +76,7 @@ static void add_call(struct gathering *g, const struct pcs_timeline_step *s, int
     if (taken < 0)
         return;
     if (g->counted)
-        g->counted[s->rank] += 1.0 / (g->steps - g->first);
+        g->counted[s->rank] += 1.0 / g->steps;
     sum->late += age > 0;
     sum->late_steps += (double)age;
     if (age > sum->age_max_steps)
@@ -96,8 +96,7 @@ static void close_step(struct gathering *g)
                                             .arrive_s = call->arrive_s,
                                             .return_s = call->return_s,
                                             .start_s = step->start_s};
-        if (number >= g->first)
-            add_call(g, &s, call->taken);
+        add_call(g, &s, call->taken);
         if (number < g->observer->steps)
             g->observer->step(g->observer->context, &s, call->taken);
     }
@@ -108,8 +107,6 @@ static void close_step(struct gathering *g)
 static void take_round(struct gathering *g, const struct pcs_round_row *row)
 {
     g->end_s = fmax(g->end_s, row->end_s);
-    if (row->round < g->first)
-        g->begin_s = g->end_s;
     if (row->round >= g->steps)
         return;
     g->open[row->round].start_s = fmax(g->open[row->round].start_s, row->start_s);
@@ -129,11 +126,10 @@ static void take_row(void *context, const struct pcs_trace_row *row)
 
 static struct pcs_answer_sample mean_of(const struct gathering *g, double compute_dropped)
 {
-    const uint32_t steps = g->steps - g->first;
     struct pcs_answer_sample mean = {0};
 
-    pcs_answer_add_sample(&mean, &g->sum, 1 / ((double)g->ranks * steps));
-    mean.step_s = (g->end_s - g->begin_s) / steps;
+    pcs_answer_add_sample(&mean, &g->sum, 1 / ((double)g->ranks * g->steps));
+    mean.step_s = g->end_s / g->steps;
     /* Work that is left out does not count, though its rank's gradient is on time. */
     if (compute_dropped > 0) {
         mean.never = 1 - pcs_counted_share(mean.never, compute_dropped);
@@ -168,7 +164,6 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
     const struct pcs_scenario *scenario = run.scenario;
     struct gathering g = {.observer = observer,
                           .ranks = (size_t)scenario->ranks,
-                          .first = pcs_compare_warmup_steps(scenario),
                           .steps = scenario->steps,
                           .open = calloc(scenario->steps, sizeof *g.open)};
     struct pcs_recorder recorder = {.context = &g,

@@ -17,12 +17,6 @@ struct pcs_compare_observer {
     double *counted; /**< [ranks]: is set to the share of each rank's steps that count */
 };
 
-/** @return the first steps of a run, which find the limit of drop-compute and do not count */
-static inline uint32_t pcs_compare_warmup_steps(const struct pcs_scenario *scenario)
-{
-    return scenario->compute_limit_s == PCS_LIMIT_AUTO ? PCS_LIMIT_WARMUP : 0;
-}
-
 /** Simulate once. Blocks. Message-level machines use only the scenario and the stop flag of @p run.
  */
 enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_rounds_run run,

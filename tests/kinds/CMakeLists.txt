@@ -27,6 +27,8 @@ pcs_add_python_test(pipelining.py PARTS algorithms run report SANITIZED_LONG TIM
 pcs_add_criterion_test(cancel.c PARTS algorithms run SANITIZED_LONG TIMEOUT 600
   SOURCES local_steps.c HELPERS run.c LIBS pcs_simulate pcs_built_in)
 
+pcs_add_python_test(compute_limit.py PARTS algorithms run sweep TIMEOUT 300)
+
 pcs_add_python_test(scenarios.py PARTS run groups SANITIZED_LONG TIMEOUT 600)
 
 pcs_add_criterion_test(spelling.c PARTS compare SANITIZED LIBS pcs_rules)

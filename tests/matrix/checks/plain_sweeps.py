@@ -2,6 +2,7 @@
 
 In both orders of the kinds, the sweep has exactly the runs that each kind has alone: with the value
 if it takes it, and otherwise without. If neither takes it, the refusal gives a true reason.
+Beside drop-compute, sync draws a random compute time in that kind's 12 parts.
 """
 import re
 
@@ -17,8 +18,13 @@ def run_ids(listing):
 
 
 def judge_pair(subject, job, kinds, key, value):
-    def listing(names, one):
-        return subject.product.list_sweep(job, {"collective.kind": names, key: [one]})
+    def listing(names, one, keys=job):
+        return subject.product.list_sweep(keys, {"collective.kind": names, key: [one]})
+
+    def ids_beside_other(kind, one):
+        has_parts = "drop-compute" in kinds
+        return run_ids(listing([kind], one,
+                               {**job, "workload.compute_parts": "12"} if has_parts else job))
 
     alone = [run_ids(listing([kind], value)) for kind in kinds]
     for order in kinds, kinds[::-1]:
@@ -33,7 +39,7 @@ def judge_pair(subject, job, kinds, key, value):
         elif done.returncode:
             yield fault("the plain sweep is refused", key, job, detail)
         else:
-            right = set().union(*(ids or run_ids(listing([kind], "~"))
+            right = set().union(*(ids_beside_other(kind, value if ids else "~")
                                   for kind, ids in zip(kinds, alone)))
             yield sound("runs") if run_ids(done) == right else fault("other runs", key, job, detail)
 

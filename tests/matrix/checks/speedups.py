@@ -58,8 +58,8 @@ def job_beside_sync(subject, cell):
     if not kind.untuned:
         return cell.job
     tuning = subject.extend({}, kind.tuning)
-    # Both kinds draw equally many times, and the only round of diloco is measured.
-    more = {"drop-compute": "compute_parts=12", "diloco": "ranks=4; warmup=0"}.get(kind.name, "")
+    # The only round of diloco is measured.
+    more = "ranks=4; warmup=0" if kind.name == "diloco" else ""
     job = subject.extend({key: value for key, value in cell.job.items() if key not in tuning},
                          f"{kind.untuned}; {more}")
     values = ["~"] if cell.after.code else ["~", cell.value]

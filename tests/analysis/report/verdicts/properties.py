@@ -66,6 +66,8 @@ class Forms(Property):
 
     def check(self, rng):
         study = random_study(rng)
+        if any(rule["kind"] == "drop-compute" for rule in study.axes["collective"]):
+            study.base["workload"]["compute_parts"] = 12  # Otherwise, only its half gets them.
         printed = self.run_file(study.file(), "plain", "--keep-runs")
         self.assertEqual(*(re.split("More:| are shown", text)[0]
                            for text in (printed, self.pcollsim("report", "plain"))))

@@ -81,6 +81,13 @@ class Search(Limited):
                 self.assertAlmostEqual(float(summary["compute_dropped"]), dropped, msg=options)
                 self.assert_near(max(times[rank, 0] for rank in range(8)), limit * work_s, 1e-6)
 
+    def test_it_knows_that_a_delay_is_not_cut_short(self):
+        """A rank is delayed by D. Dropping its work of 1 s pays if 7 (D + 1) > 8 D."""
+        for delay_s, dropped in (6, 1 / 8), (8, 0):
+            delay = {"distribution": "slow-rank", "rank": 3, "value": f"{delay_s}s"}
+            summary = self.run_job(job("1s", workload={"compute": "1s", "delay": delay}))[0]
+            self.assertAlmostEqual(float(summary["compute_dropped"]), dropped)
+
     def test_the_run_is_that_with_the_limit_stated(self):
         """It has the draws of sync, and no trace of the rehearsal."""
         scenario = job(lognormal("20ms", 0.7), "1MB", seed=5)

@@ -20,6 +20,7 @@ struct pcs_limit_search {
     double work_s;
     double shortest_s;                        /* of all ranks' whole steps */
     double longest_s[PCS_LIMIT_SEARCH_STEPS]; /* of the ranks in each step */
+    double delay_s[PCS_LIMIT_SEARCH_STEPS];   /* the longest; no limit cuts a delay short */
     struct bin bins[BINS];
 };
 
@@ -46,6 +47,7 @@ static void note_rank(struct pcs_limit_search *search, const struct pcs_scenario
         search->work_s += drawn.work_s / PCS_LIMIT_SEARCH_STEPS / s->ranks;
         search->shortest_s = fmin(search->shortest_s, whole_s);
         search->longest_s[step] = fmax(search->longest_s[step], whole_s);
+        search->delay_s[step] = fmax(search->delay_s[step], drawn.delay_s);
         clock_s += whole_s;
     }
 }
@@ -81,7 +83,7 @@ static double total_s(const struct pcs_limit_search *search, double limit_s, dou
     double sum_s = 0;
 
     for (uint32_t step = 0; step < PCS_LIMIT_SEARCH_STEPS; step++)
-        sum_s += fmin(search->longest_s[step], limit_s) + overhead_s;
+        sum_s += fmax(fmin(search->longest_s[step], limit_s), search->delay_s[step]) + overhead_s;
     return sum_s;
 }
 

@@ -15,6 +15,7 @@ from commands import PCOLLSIM, SOURCE, Case, constant, lognormal, read
 MACHINES = ["built-in"] + ["smpi"] * bool(os.environ["PCS_SMPIRUN"])
 KIND, PARTS = "collective.kind", "workload.compute_parts"
 KINDS = {KIND: ["sync", "drop-compute"]}
+STORED = SOURCE / "tests/kinds/compute_limit/release-2.0.0"
 SLOW_LINKS = {"model": "flat", "links": "10gbe"}
 
 
@@ -137,7 +138,7 @@ class Search(Limited):
         self.assertIn("time", read("out/failed.csv")[0]["reason"])
 
     def test_a_result_that_searched_in_its_own_steps_keeps_its_figures(self):
-        folder = SOURCE / "tests/kinds/compute_limit/release-2.0.0"
+        folder = STORED / "result"
         dropped = float(read(folder / "summary.csv")[0]["compute_dropped"])
         self.assertGreater(dropped, 0.1)
         for warmup, share in (1, 6 / 55), (0, 6 / 56), (40, 6 / 16), (50, 1):
@@ -167,6 +168,12 @@ class SharedParts(Limited):
         self.assertEqual(self.parts(vary={**KINDS, PARTS: [4, None]}), [4, 12, 4, 12])
         self.assertEqual(self.parts(zip={**KINDS, PARTS: [2, 3]}), [2, 3])
         self.assertEqual(self.parts(zip={**KINDS, PARTS: [None, 3]}), [3, 3])
+
+    def test_a_sweep_that_was_stored_without_them_finds_its_runs(self):
+        shutil.copytree(STORED / "sweep", "sweep")
+        Path("sweep/results.csv").unlink()
+        self.pcollsim("sweep", "sweep", "--collect")
+        self.assertEqual(read("sweep/results.csv"), read(STORED / "sweep/results.csv"))
 
     def test_no_kind_gets_them_without_need(self):
         self.assertEqual(self.parts(vary={KIND: ["sync", "solo"]}), [0, 0])

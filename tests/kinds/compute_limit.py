@@ -103,6 +103,11 @@ class Search(Limited):
             for column in "sim_time_s", "counted_share", "messages":
                 self.assert_near(summary[column], float(stated[column]), 1e-6)
 
+    def test_a_short_run_has_the_limit_of_a_long_one(self):
+        scenario = job(lognormal("20ms", 0.7), "1MB")
+        for steps in 1, 8, 20:
+            self.assert_near(self.limit({**scenario, "steps": steps}), self.limit(scenario), 1e-9)
+
     def test_it_does_not_see_the_draws_of_the_run(self):
         """The limit is a time that the search has seen."""
         scenario = job(lognormal("20ms", 1))

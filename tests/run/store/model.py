@@ -38,13 +38,17 @@ class Model(Case):
         kinds = re.findall(r"^ {8}([a-z-]+) ", self.pcollsim("info", "collective.kind"), re.M)
         yield "built-in", JOB, {"collective": [
             {"kind": kind, "bytes": "64KiB", **NEEDS.get(kind, {})} for kind in kinds
-            if kind != "mpi"]}
+            if kind not in ("mpi", "drop-compute")]}
         for machine in "built-in", "rounds":
             yield machine, {**JOB, "ranks": 24, "steps": 6, "collective": {"bytes": "4MiB"}}, {
                 "platform.preset": PRESETS, **BOTH}
         yield "smpi", {**JOB, "steps": 6}, {"platform.model": ["flat", "aries", "fat-tree"], **BOTH}
         yield "built-in", {"ranks": 4, "steps": 16, "workload": JOB["workload"],
                            "train": {"model": "softmax"}}, {"collective.kind": ["solo", "oktopk"]}
+        yield "built-in", JOB, {"collective.kind": ["sync", "drop-compute"]}
+        yield "built-in", {**JOB, "ranks": 32, "steps": 10, "platform": "a100-hdr",
+                           "collective": {"bytes": "64MiB"}}, {
+            "collective.kind": ["gossip", "sgp", "d-psgd", "wagma"]}
 
     def measure(self):
         for number, (machine, scenario, vary) in enumerate(self.sweeps()):

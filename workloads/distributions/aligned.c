@@ -73,13 +73,15 @@ static struct pcs_aligned *add_seed(struct cache *cache, uint64_t seed)
     struct pcs_aligned *aligned = calloc(1, sizeof *aligned);
     gsl_rng *rng = aligned ? pcs_stream_create(seed, PCS_PURPOSE_TRACE_COPIES, 0) : NULL;
 
-    if (rng && pcs_shifts_init(&aligned->shifts, cache->copies.steps, rng) == 0) {
+    if (rng &&
+        pcs_shifts_init(&aligned->shifts, cache->copies.groups, cache->copies.steps, rng) == 0) {
         free_unused_seeds(cache);
         aligned->cache = cache;
         aligned->seed = seed;
         aligned->next = cache->seeds;
         cache->seeds = aligned;
-    } else {
+    } else if (aligned) {
+        pcs_shifts_fini(&aligned->shifts);
         free(aligned);
         aligned = NULL;
     }

@@ -96,12 +96,12 @@ class Loop(Case):
 
     @commands.costly
     def test_a_large_job_stays_on_the_rounds_machine(self):
-        job = ["--ranks", 1024, "--seeds", 1, "--rules", "quorum 80%, local-sgd"]
+        job = ["--ranks", 1024, "--seeds", 1, "--rules", f"{QUORUM}, local-sgd"]
         self.compare(write_loop("free", TIMES), *job)
-        free = self.figure("quorum 80%")
+        free = self.figure(QUORUM)
         self.compare(write_loop("times", TIMES, FIFTH), *job)
         self.assertEqual({row["machine"] for row in self.rows.values()}, {"rounds"})
-        self.assertLess(self.figure("quorum 80%"), free / 2)
+        self.assertLess(self.figure(QUORUM), free / 2)
         self.assertAlmostEqual(removal_gain(self.text), 100 * free, delta=0.5)
 
     def test_an_exported_scenario_has_the_barriers(self):

@@ -120,7 +120,9 @@ class Scaling(Case):
             self.compare(*options, "--only-ranks", f"0-{8 * nodes - 1}")
             self.assertGreater(self.figure("quorum 80%", "more_steps_high"), 0.85 * truth)
             self.assertEqual(f"With {nodes} measured node" in self.text, nodes < 4)
-            self.assertEqual("If each node stalls on its own" in self.text, nodes < 4)
+            self.assertEqual("If each node stalls on its own" in self.text, nodes == 1)
+            if nodes > 1:
+                self.assertAlmostEqual(self.figure("quorum 80%"), truth, delta=0.15 * truth)
             self.assertEqual("few-nodes" in self.rows["sync"]["caveats"], nodes < 4)
 
     @costly

@@ -97,6 +97,8 @@ Test(aligned, replays_the_times_of_compare_on_concurrent_threads)
 
         for (size_t t = 5; t < lengths[i]; t += 9) /* the duty of rank 3 */
             trace.table->values[3 * (size_t)lengths[i] + t] += 2;
+        for (size_t k = 0; k < RANKS * (size_t)lengths[i]; k++) /* pauses of all ranks */
+            trace.table->values[k] += 5 * (k % lengths[i] % 11 == 3);
         trace.copies = PCS_COPIES_ALIGNED;
         for (size_t k = 0; k < THREADS; k++) {
             replays[k] = (struct replay){.trace = &trace, .seed = k % 3};

@@ -35,11 +35,13 @@ static struct pcs_step_load load_at(const struct pcs_sequence *s, uint32_t posit
     struct pcs_step_load load = log->at[s->order[position % s->pass_steps]].load;
 
     load.mean_s *= share;
-    /* There are only pass_steps different shifts, so further copies repeat earlier ones. */
-    for (uint32_t copy = 1; copy < whole && copy <= s->pass_steps; copy++) {
+    for (uint32_t copy = 1; copy < whole; copy++) {
+        const uint32_t period = pcs_shifts_period(&s->shifts, position);
         const struct pcs_transfer transfer = transfer_of(s, position, copy);
-        const uint32_t equal = (whole - 1 - copy) / s->pass_steps + 1;
+        const uint32_t equal = (whole - 1 - copy) / period + 1;
         add_load(&load, &transfer, &log->at[transfer.source].copy, equal * share);
+        if (copy == period) /* Further copies repeat earlier ones. */
+            break;
     }
     if (log->job_ranks % log->ranks > 0) {
         const struct pcs_transfer transfer = transfer_of(s, position, whole);
@@ -80,6 +82,17 @@ static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *s
     }
 }
 
+static int draw_shifts(struct pcs_sequence *s, gsl_rng *rng)
+{
+    uint8_t *groups = calloc(s->pass_steps, sizeof *groups);
+
+    for (uint32_t i = 0; groups && !s->shifts_levels && i < s->pass_steps; i++)
+        groups[i] = s->log->copies.groups[s->order[i]];
+    const int rc = groups ? pcs_shifts_init(&s->shifts, groups, s->pass_steps, rng) : -1;
+    free(groups);
+    return rc;
+}
+
 int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                       const struct pcs_sequence_spec *spec)
 {
@@ -97,7 +110,7 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
         return -1;
     gsl_rng *rng = pcs_or_exit(pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0));
     draw_order(s, spec, rng);
-    const int rc = log->job_ranks > log->ranks ? pcs_shifts_init(&s->shifts, n, rng) : 0;
+    const int rc = log->job_ranks > log->ranks ? draw_shifts(s, rng) : 0;
     gsl_rng_free(rng);
     if (rc < 0)
         return -1;

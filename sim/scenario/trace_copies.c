@@ -16,28 +16,44 @@
 #define INVENTED_SPREAD 0.08
 #define STANDARD_ERRORS 4
 
-/** @return the sd of the time that all ranks of a step share, over their mean; 0 if chance explains
- *  it. For a single rank, that may be all of its sd. */
-static double common_spread(const struct pcs_delay_spec *trace)
+/** @return the variance over the steps of the mean time of @p n ranks */
+static double variance_of_mean(const double *times_s, size_t n, size_t steps)
 {
-    const size_t ranks = (size_t)pcs_trace_ranks(trace), steps = trace->table->steps;
-    const double *times_s = pcs_trace_times(trace),
-                 mean_s = gsl_stats_mean(times_s, 1, ranks * steps);
-    const double p = (double)ranks, n = (double)steps;
-    double of_means = 0, if_independent = 0;
+    const double mean_s = gsl_stats_mean(times_s, 1, n * steps);
+    double variance = 0;
 
     for (size_t step = 0; step < steps; step++)
-        of_means += pow(gsl_stats_mean(times_s + step, steps, ranks) - mean_s, 2) / n;
-    for (size_t rank = 0; ranks > 1 && rank < ranks; rank++)
-        if_independent += gsl_stats_tss(times_s + rank * steps, 1, steps) / n / p / p;
-    const double chance = fmin(STANDARD_ERRORS * sqrt(2 / n), (p - 1) / 2);
-    return of_means > (1 + chance) * if_independent ? sqrt(of_means - if_independent) / mean_s : 0;
+        variance += pow(gsl_stats_mean(times_s + step, steps, n) - mean_s, 2) / (double)steps;
+    return variance;
+}
+
+/** @return the sd of the time that all nodes of a step share, over their mean; 0 if chance explains
+ *  it. The ranks of a single node take the place of nodes, and a single rank may share all its sd.
+ */
+static double common_spread(const struct pcs_delay_spec *trace, int node_ranks)
+{
+    const size_t ranks = (size_t)pcs_trace_ranks(trace), steps = trace->table->steps;
+    const size_t node = ranks > (size_t)node_ranks ? (size_t)node_ranks : 1;
+    const double *times_s = pcs_trace_times(trace);
+    const double of_all = variance_of_mean(times_s, ranks, steps);
+    const double nodes = (double)howmany(ranks, node);
+    double if_independent = 0;
+
+    for (size_t first = 0; ranks > 1 && first < ranks; first += node) {
+        const size_t n = MIN(node, ranks - first);
+        if_independent +=
+            variance_of_mean(times_s + first * steps, n, steps) * pow((double)n / (double)ranks, 2);
+    }
+    const double chance = fmin(STANDARD_ERRORS * sqrt(2 / (double)steps), (nodes - 1) / 2);
+    return of_all > (1 + chance) * if_independent
+               ? sqrt(of_all - if_independent) / gsl_stats_mean(times_s, 1, ranks * steps)
+               : 0;
 }
 
 static bool invents_stragglers(const struct pcs_delay_spec *spec, int ranks)
 {
     bool invents = spec->copies == PCS_COPIES_SHIFTED && pcs_trace_is_extended(spec, ranks) &&
-                   pcs_trace_ranks(spec) > 1 && common_spread(spec) > INVENTED_SPREAD;
+                   pcs_trace_ranks(spec) > 1 && common_spread(spec, 1) > INVENTED_SPREAD;
 
     for (int i = 0; i < spec->of_n; i++)
         invents |= invents_stragglers(&spec->of[i], pcs_delay_inner_ranks(spec, ranks));
@@ -59,7 +75,7 @@ static const struct pcs_delay_spec *find_undecided(const struct pcs_delay_spec *
     if (!spec->states_copies && pcs_trace_is_extended(spec, ranks)) {
         const int nodes = howmany(pcs_trace_ranks(spec), node_ranks);
         if (nodes < PCS_COPIES_RANKS_MIN && ranks > nodes * node_ranks &&
-            common_spread(spec) > UNDECIDED_SPREAD)
+            common_spread(spec, node_ranks) > UNDECIDED_SPREAD)
             return spec;
     }
     for (int i = 0; !found && i < spec->of_n; i++)

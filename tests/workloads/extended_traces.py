@@ -194,6 +194,14 @@ class Speedups(Traces):
         for got_s, right_s in zip(*steps_s):
             self.assert_near(got_s, right_s, 0.03)
 
+    def test_of_few_nodes_are_refused_only_if_these_are_slow_together(self):
+        model = Model(ranks=8, node=4, stall_share=0.2)
+        self.assertLess(max(map(abs, self.speedup_errors(model, 8))), 0.05)
+        for model in replace(model, pause_share=0.05, pause_s=2), replace(model, node=8):
+            write_trace("trace.csv", model.draw(random.Random(8), 8)[0], 8)
+            self.assertRegex(self.refused("run", self.job(32, TRACE, model.node)),
+                             "workload.compute: .*trace.csv covers fewer than 4 nodes.* copies:")
+
 
 @unittest.skipUnless("PCS_JOBS" in os.environ, "it runs in test-long")
 class RandomSpeedups(Traces):

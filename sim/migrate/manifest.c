@@ -90,23 +90,21 @@ static void add_options_of(const char *text, struct pcs_words *options)
 }
 
 /* A platform file can be large, so it is read only if some option may repeat its settings. */
-static int add_effective(const char *folder, const struct pcs_words *options,
+static int add_effective(const char *folder, const struct pcs_words *options, struct pcs_words *config,
                          struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_words config = {};
-    char *text = pcs_simgrid_options_join_stored(options, &config);
+    char *text = pcs_simgrid_options_join_stored(options, config);
     int rc = 0;
 
     if (*text && pcs_path_has(folder, PCS_PLATFORM_XML)) {
         rc =
-            pcs_simgrid_options_read(pcs_path("%s/" PCS_PLATFORM_XML, folder).text, &config, error);
+            pcs_simgrid_options_read(pcs_path("%s/" PCS_PLATFORM_XML, folder).text, config, error);
         free(text);
-        text = pcs_simgrid_options_join_stored(options, &config);
+        text = pcs_simgrid_options_join_stored(options, config);
     }
     if (rc == 0 && *text)
         pcs_yaml_keys_add(scenario, PCS_SIMGRID_OPTIONS_KEY, text);
     free(text);
-    pcs_words_fini(&config);
     return rc;
 }
 
@@ -114,12 +112,15 @@ int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *m
                                struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
     struct pcs_words options = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words config = {};
 
-    if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY) ||
-        pcs_release_of(pcs_yaml_text(manifest, "program", "")) >= FIRST_WITH_OPTIONS_KEY)
+    if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY))
         return 0;
+    /* Later releases state the full update unless it is their default, which the line repeats. */
+    if (pcs_release_of(pcs_yaml_text(manifest, "program", "")) >= FIRST_WITH_OPTIONS_KEY)
+        pcs_words_add(&config, PCS_SIMGRID_FULL_UPDATE);
     add_options_of(pcs_yaml_text(manifest, "smpirun", ""), &options);
-    const int rc = add_effective(folder, &options, scenario, error);
+    const int rc = add_effective(folder, &options, &config, scenario, error);
     pcs_words_fini(&options);
     return rc;
 }

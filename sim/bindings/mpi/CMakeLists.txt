@@ -1,7 +1,7 @@
-# These lead a program's own sums to reductions_smpi.c. SMPI declares its functions as weak, so the
-# first two options make the linker keep the library for a program that calls nothing else in it.
-string(JOIN "," smpi_link_options -Wl --no-as-needed --undefined=__wrap_MPI_Allreduce
-  --wrap=MPI_Allreduce --wrap=MPI_Reduce --wrap=MPI_Reduce_scatter --wrap=MPI_Reduce_scatter_block)
+# These lead a program's own sums to wrappers_smpi.c. SMPI declares its functions as weak, so only
+# --undefined makes the linker take that file from its archive.
+string(JOIN "," smpi_link_options -Wl --undefined=__wrap_MPI_Allreduce --wrap=MPI_Allreduce
+  --wrap=MPI_Reduce --wrap=MPI_Reduce_scatter --wrap=MPI_Reduce_scatter_block)
 
 # The library for programs, once for each MPI: libpcoll-mpich.so, .a and so on. Nothing but the functions of
 # pcoll.h can be seen from outside.
@@ -11,7 +11,7 @@ function(pcs_add_pcoll mpi target wrapper)
   set(job job_posix.c)
   if(mpi STREQUAL smpi)
     set(job job_smpi.c reductions_smpi.c)
-    set(link_options " ${smpi_link_options}")
+    set(link_options " ${smpi_link_options} -lpcoll-smpi-wrappers")
   endif()
   set(borrowed base/text/quantity.c base/text/smpi_line.c base/text/utf8.c kinds/rules/rule.c
     kinds/rules/spelling.c)
@@ -30,9 +30,6 @@ function(pcs_add_pcoll mpi target wrapper)
   target_link_libraries(${name} PRIVATE ${target} pcs_sanitizer m)
   # MPI_Finalize() calls into the library, so dlclose() must not unload it.
   target_link_options(${name} PRIVATE -Wl,-z,nodelete)
-  if(mpi STREQUAL smpi)
-    target_link_options(${name} PUBLIC ${smpi_link_options})
-  endif()
 
   # One object in which hidden names are local.
   set(whole "${CMAKE_CURRENT_BINARY_DIR}/${name}.o")
@@ -53,6 +50,11 @@ endfunction()
 
 if(SMPI_FOUND)
   pcs_add_pcoll(smpi SMPI::SMPI smpicc)
+  add_library(pcoll-smpi-wrappers STATIC wrappers_smpi.c)
+  target_include_directories(pcoll-smpi-wrappers PRIVATE "${PROJECT_SOURCE_DIR}")
+  target_link_libraries(pcoll-smpi-wrappers PRIVATE pcoll-smpi SMPI::SMPI pcs_warnings)
+  target_link_options(pcoll-smpi-wrappers INTERFACE ${smpi_link_options})
+  install(TARGETS pcoll-smpi-wrappers DESTINATION lib COMPONENT pcoll)
 endif()
 foreach(mpi IN LISTS PCS_REAL_MPIS)
   pcs_add_pcoll(${mpi} MPI::${mpi} mpicc)

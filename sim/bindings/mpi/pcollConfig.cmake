@@ -14,7 +14,8 @@ endif()
 
 set(pcoll_mpi smpi)
 set(pcoll_depends m)
-set(pcoll_link_options "@smpi_link_options@")
+# CMake puts link options before libpcoll, which the wrappers call.
+set(pcoll_link_options "@smpi_link_options@" "${pcoll_prefix}/lib/libpcoll-smpi-wrappers.a")
 if(NOT CMAKE_${pcoll_language}_COMPILER MATCHES "smpi(cc|cxx)$")
   set(pcoll_link_options "")
   find_dependency(Threads)

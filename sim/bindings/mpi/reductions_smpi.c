@@ -1,8 +1,5 @@
-/*
- * A program's own sums under SMPI, whose operators take no time. The linker's option --wrap, which
- * pkg-config and the CMake package give, leads the program's calls here. They get an operator that
- * charges what libpcoll charges for its additions.
- */
+#include "sim/bindings/mpi/reductions_smpi.h"
+
 #include <simgrid/actor.h>
 
 #include "sim/bindings/mpi/job.h"
@@ -11,17 +8,11 @@
 #include "sim/machine/mpi/settings_smpi.h"
 #include "sim/pcoll/net/payload.h"
 
-struct charged_sum {
-    MPI_Op op; /* to pass on in place of the program's */
-    double s_per_element;
-    void *outer; /* the actor's previous pointer */
-};
-
 /* SMPI stops timing the computation in a collective, so it is resumed for the addition. */
 // NOLINTNEXTLINE(readability-non-const-parameter): MPI fixes the signature.
 static void add_and_charge(void *in, void *inout, int *count, MPI_Datatype *type)
 {
-    const struct charged_sum *sum = pcs_smpi_local();
+    const struct pcoll_charged_sum *sum = pcs_smpi_local();
     const double seconds = sum->s_per_element * *count;
     enum pcoll_type known;
 
@@ -36,7 +27,7 @@ static void add_and_charge(void *in, void *inout, int *count, MPI_Datatype *type
 }
 
 /* A call that SMPI will refuse keeps its operator, and so its error. */
-static MPI_Op begin_sum(struct charged_sum *sum, MPI_Op op, MPI_Datatype type)
+MPI_Op pcoll_charged_sum_begin(struct pcoll_charged_sum *sum, MPI_Op op, MPI_Datatype type)
 {
     int is_begun = 0, is_over = 0, bytes = 0;
 
@@ -55,36 +46,10 @@ static MPI_Op begin_sum(struct charged_sum *sum, MPI_Op op, MPI_Datatype type)
     return sum->op;
 }
 
-static void end_sum(struct charged_sum *sum)
+void pcoll_charged_sum_end(struct pcoll_charged_sum *sum)
 {
     if (!sum->op)
         return;
     PMPI_Op_free(&sum->op);
     pcs_smpi_set_local(sum->outer);
 }
-
-/* The reference to __real_NAME is weak, because it is undefined in a link without --wrap. */
-#define CHARGE(name, parameters, arguments)                                                        \
-    [[gnu::weak]] int __real_##name parameters;                                                    \
-    PUBLIC int __wrap_##name parameters;                                                           \
-    int __wrap_##name parameters                                                                   \
-    {                                                                                              \
-        [[gnu::cleanup(end_sum)]] struct charged_sum charged = {};                                 \
-        op = begin_sum(&charged, op, type);                                                        \
-        return __real_##name arguments;                                                            \
-    }
-
-// clang-format off
-CHARGE(MPI_Allreduce,
-       (const void *in, void *out, int count, MPI_Datatype type, MPI_Op op, MPI_Comm comm),
-       (in, out, count, type, op, comm))
-CHARGE(MPI_Reduce,
-       (const void *in, void *out, int count, MPI_Datatype type, MPI_Op op, int root, MPI_Comm comm),
-       (in, out, count, type, op, root, comm))
-CHARGE(MPI_Reduce_scatter,
-       (const void *in, void *out, const int *counts, MPI_Datatype type, MPI_Op op, MPI_Comm comm),
-       (in, out, counts, type, op, comm))
-CHARGE(MPI_Reduce_scatter_block,
-       (const void *in, void *out, int count, MPI_Datatype type, MPI_Op op, MPI_Comm comm),
-       (in, out, count, type, op, comm))
-// clang-format on

@@ -63,7 +63,7 @@ for library in "$prefix/lib/libpcoll-$mpi".so "$prefix/lib/libpcoll-$mpi".a; do
     if [ "${library%.so}" != "$library" ]; then dynamic=-D; fi
     nm $dynamic -g --defined-only "$library" | awk 'NF == 3 { print $3 }' | sort > visible
     [ -s visible ] || fail "$library: no symbols"
-    if grep -v -e '^pcoll_' -e '^__wrap_MPI_' visible; then fail "$library: these are visible"; fi
+    if grep -v '^pcoll_' visible; then fail "$library: these are visible"; fi
 done
 objdump -h "$prefix/lib/libpcoll-$mpi.a" | awk '$2 ~ /^\.(data|bss)$/ && $3 !~ /^0*$/' > globals
 [ ! -s globals ] || fail "there are mutable globals"

@@ -8,7 +8,18 @@ source=$PCS_SOURCE/tests/bindings/mpi/own_sums.c
 read -ra flags <<< "$(pkg-config --cflags --libs pcoll-smpi)"
 smpicc "$source" -o free
 smpicc "$source" -o shared "${flags[@]}"
-smpicc "$source" -o static "${flags[@]/-lpcoll-smpi/-l:libpcoll-smpi.a}"
+smpicc "$source" -o static "${flags[@]/%-lpcoll-smpi/-l:libpcoll-smpi.a}"
+cat > CMakeLists.txt << END
+cmake_minimum_required(VERSION 3.25)
+project(sums C)
+find_package(pcoll REQUIRED)
+foreach(library pcoll static)
+  add_executable(\${library} "$source")
+  target_link_libraries(\${library} PRIVATE pcoll::\${library})
+endforeach()
+END
+SMPI_PRETEND_CC=1 cmake -B cmake -DCMAKE_C_COMPILER=smpicc "-DCMAKE_PREFIX_PATH=$PWD/prefix" > log
+cmake --build cmake > log
 baseline=$PCS_BUILD/tests/library/library_baseline-smpi
 bytes=$((2 << 20))
 
@@ -32,6 +43,8 @@ place
 paid 0.15 7/8 shared allreduce
 paid 0.15 7/8 shared allreduce -no-privatize
 paid 0.15 7/8 static allreduce
+paid 0.15 7/8 cmake/pcoll allreduce
+paid 0.15 7/8 cmake/static allreduce
 paid 0.15 7/8 shared integers
 paid 0.15 3 shared allreduce --cfg=smpi/allreduce:rdb
 paid 0.15 7 shared reduce
@@ -42,6 +55,20 @@ paid 0 0 shared allreduce --cfg=smpi/allreduce:rab
 paid 0 0 shared reduce --cfg=smpi/reduce:rab
 launch ./shared bytes 4 > out
 says_only out 'The handler was called'
+
+# Each rank keeps its own profiling layer.
+cat > layer.c << 'END'
+#include <mpi.h>
+#include <stdio.h>
+static int calls;
+int MPI_Allreduce(const void *in, void *out, int n, MPI_Datatype type, MPI_Op op, MPI_Comm comm)
+{
+    printf("call %d\n", ++calls);
+    return PMPI_Allreduce(in, out, n, type, op, comm);
+}
+END
+smpicc "$source" layer.c -o profiled "${flags[@]}"
+equal "$(launch ./profiled allreduce 64 | grep -cx 'call 1')" 8
 
 # Both the program's own call and the rule sync take the step of the scenario.
 for keys in platform.ranks_per_node=4 costs.reduce=0.9ns costs.preset=ideal \
@@ -76,7 +103,7 @@ place --set costs.preset=ideal
 launch "${timed[@]}" > ideal.txt
 for way in separate joined in-file; do
     identical $way.txt ideal.txt
-    lacks $way/recording.yaml copy_ps_per_byte
+    lacks $way/recording.yaml _ps_per_byte
     call 0 report $way
     cat out err | tr '\n' ' ' > text
     says text 'raise smpi/host-speed'

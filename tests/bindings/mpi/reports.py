@@ -208,6 +208,13 @@ class Copies(Case):
         self.assertGreater(self.scenario_lead(cost / 1.2), 1)
         self.assertLess(self.scenario_lead(cost / 0.8), 1)
 
+    def test_a_recording_of_release_2_0_0_is_no_baseline(self):
+        """A program's own sums were free then."""
+        self.assertNotIn("no-baseline", self.record_sums("500us"))
+        file = Path("runs/sync/recording.yaml")
+        file.write_text(file.read_text().replace("reduce_ps_per_byte: 150\n", ""))
+        self.assertIn("no-baseline", self.report("runs"))
+
     def test_the_ranks_of_a_host_share_its_memory(self):
         self.record_sums("500us")
         self.assertIn("copy_ps_per_byte: 100\n", Path("runs/solo/recording.yaml").read_text())

@@ -90,15 +90,15 @@ static void add_options_of(const char *text, struct pcs_words *options)
 }
 
 /* A platform file can be large, so it is read only if some option may repeat its settings. */
-static int add_effective(const char *folder, const struct pcs_words *options, struct pcs_words *config,
-                         struct pcs_yaml_keys *scenario, struct pcs_error *error)
+static int add_effective(const char *folder, const struct pcs_words *options,
+                         struct pcs_words *config, struct pcs_yaml_keys *scenario,
+                         struct pcs_error *error)
 {
     char *text = pcs_simgrid_options_join_stored(options, config);
     int rc = 0;
 
     if (*text && pcs_path_has(folder, PCS_PLATFORM_XML)) {
-        rc =
-            pcs_simgrid_options_read(pcs_path("%s/" PCS_PLATFORM_XML, folder).text, config, error);
+        rc = pcs_simgrid_options_read(pcs_path("%s/" PCS_PLATFORM_XML, folder).text, config, error);
         free(text);
         text = pcs_simgrid_options_join_stored(options, config);
     }

@@ -119,8 +119,6 @@ EXCEPTIONS = (
     Excepted("rounds on a real network changes", OF_ONE_RANK_OR_STEP, SAME_END),
     Excepted("rounds on a real network changes", "lag_*", SAME_END, kinds="pipe-sgd"),
     Excepted("rounds on a real network *", "arrived_*", REPORTS, kinds="quorum backup-workers"),
-    Excepted("smpi *", "*", "SimGrid misses some updates of congested links (machines.md).",
-             beside="platform.(link|node)_bandwidth"),
     Excepted("smpi changes", "*", "The servers' messages can tie (machines.md).",
              beside="collective.servers"),
 

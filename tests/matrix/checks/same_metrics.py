@@ -6,6 +6,7 @@ import math
 import re
 
 from outcome import fault, sound
+from product import LAZY_SMPI
 from variants import REMOVED, BesideSync
 
 BUCKETS = 4
@@ -108,8 +109,15 @@ def check_rounds(variant):
 
 
 def check_smpi(variant):
-    if variant.subject.kind.name != "mpi":  # It always runs under SMPI.
-        yield from compare("smpi", variant, variant, "smpi")
+    """A nanosecond of rounding can change the order of events. The metrics must then be equal under
+    the lazy update, which rounds as the built-in machine does (sim/machine/README.md)."""
+    if variant.subject.kind.name == "mpi":  # It always runs under SMPI.
+        return
+    outcomes = list(compare("smpi", variant, variant, "smpi"))
+    if any(outcome.is_fault for outcome in outcomes):
+        yield sound("smpi rounds otherwise")
+        outcomes = compare("smpi", variant, variant, LAZY_SMPI)
+    yield from outcomes
 
 
 def check_buckets(variant):

@@ -119,6 +119,8 @@ EXCEPTIONS = (
     Excepted("rounds on a real network changes", OF_ONE_RANK_OR_STEP, SAME_END),
     Excepted("rounds on a real network changes", "lag_*", SAME_END, kinds="pipe-sgd"),
     Excepted("rounds on a real network *", "arrived_*", REPORTS, kinds="quorum backup-workers"),
+    Excepted("smpi changes", "*", "A server's congested link amplifies rounding (machines.md).",
+             kinds="parameter-server", beside="platform.link_bandwidth"),
     Excepted("smpi changes", "*", "The servers' messages can tie (machines.md).",
              beside="collective.servers"),
 

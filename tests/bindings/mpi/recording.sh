@@ -9,7 +9,7 @@ ulimit -c 0
 record a/b/r/ 2 recorded plain
 all_passed 2
 is_empty err
-equals "$(grep -Ev '^(hosts|run|launch|platform|simgrid|copy_ps)' a/b/r/recording.yaml | xargs)" \
+equals "$(grep -Ev '^(hosts|run|launch|platform|simgrid|copy_ps|reduce_ps)' a/b/r/recording.yaml | xargs)" \
     "format: 1 source: libpcoll rule: sync ranks: 2 gradient_bytes: 4 gradient_bits: 32 \
 warmup_steps: 0 backend: $mpi program: library_recorded-$mpi buckets: 1 schedule: auto seed: 7 \
 backward_share: 0.0000 closed: true"

@@ -13,7 +13,6 @@
 #include "analysis/results/run_recording.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/saved_cells.h"
-#include "analysis/results/saved_notes.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/results/scenario_values.h"
 #include "platforms/platform.h"
@@ -228,8 +227,6 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
     }
     if (rc == 0 && *input->runs_n == first)
         return pcs_csv_reader_refuse_start(csv, "no run, expected one");
-    if (rc == 0 && !input->is_folder)
-        pcs_saved_notes_drop(csv, *input->runs + first, *input->runs_n - first);
     return rc;
 }
 

@@ -153,6 +153,16 @@ int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)
     return pcs_rows_header(columns, out) < 0 ? -1 : pcs_rows_write(columns, &complete, out);
 }
 
+bool pcs_summary_has_figures_of(const struct pcs_summary_row *a, const struct pcs_summary_row *b)
+{
+    for (const struct pcs_column *column = all; column->name; column++) {
+        if (column->unit &&
+            islessgreater(pcs_summary_value(a, column), pcs_summary_value(b, column)))
+            return false;
+    }
+    return true;
+}
+
 double pcs_summary_value(const struct pcs_summary_row *row, const struct pcs_column *figure)
 {
     return *(const double *)(const void *)((const char *)row + figure->offset);

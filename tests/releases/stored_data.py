@@ -217,7 +217,7 @@ class Results(Case):
     def test_runs_of_one_id_differ_if_they_lost_different_keys(self):
         result = "1.6.0/lost-keys"
         other = self.copy(result)
-        self.assertIn("the same run as", self.refused("report", result, other))
+        self.assertEqual(self.metrics(result, other), self.metrics(result))
         edit(f"{other}/manifest.yaml", "slow_factor: 3", "slow_factor: 2")
         self.assertEqual({row["platform.slow_factor"] for row in self.metrics(result, other)},
                          {"2", "3"})

@@ -34,6 +34,7 @@ pcs_add_python_test(assumed_copies.py PARTS report SANITIZED_LONG QUICK TIMEOUT 
 # A run that the built-in machine ends early does not release what its ranks have allocated.
 pcs_add_python_test(policy_sweeps.py PARTS policies report sweep SANITIZED_LONG TIMEOUT 600
   ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
+pcs_add_python_test(shared_runs.py PARTS report SANITIZED)
 pcs_add_python_test(rare_inputs.py PARTS report INTEGRATION SANITIZED)
 pcs_add_python_test(control_points.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(unequal_steps.py PARTS report SANITIZED_LONG TIMEOUT 600)

@@ -144,7 +144,7 @@ class Recordings(Case):
         [row] = self.groups("speedup_goodput", "all")
         self.assert_near(row["value"], 1.5 * 1.01)
         self.assertLess(float(row["ci_low"]), 1.5)
-        self.assertIn("the same run", self.refused("report", "all", "all/sync-1"))
+        self.assertEqual(self.groups("speedup_goodput", "all", "all/sync-1"), [row])
 
     def test_plots_page_and_timeline(self):
         self.record("all/sync", "sync", waiting(), program="<b>=x")

@@ -2,6 +2,7 @@
 #include "sim/scenario/policy_digest.h"
 
 #include <fnmatch.h>
+#include <regex.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,24 +14,18 @@
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/words.h"
 
-#define WORD "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
-/* Other files may be what the policy writes. */
-#define PARTS "*.@(py|sh|json|yaml|yml|toml|ini|cfg)"
-#define WRITES "*@([\"'][wa]?(b)[\"']|write|dump)*"
-#define SCRIPTS "*.@(py|sh)"
-#define PACKAGE_DEPTH_MAX 6
-#define SCRIPT_BYTES_MAX (1 << 24)
+/* Python's import statement. Its groups are the dots and the module after `from`, and the names. */
+#define IMPORT                                                                                     \
+    "(^|[\n;:])[ \t]*(from[ \t]*([.]*)[ \t]*([^ \t\n]*)[ \t]+)?import\\>[ \t]*"                    \
+    "([(]([^)#]|#[^\n]*)*|([^\n;#]|\\\\\r?\n)*)"
+enum { DOTS = 3, MODULE, NAMES, GROUPS };
+#define SEPARATORS " \t\r\n,()\\"
+constexpr size_t SCRIPT_BYTES_MAX = 1 << 24;
 
 struct search {
     struct pcs_words roots;
-    struct pcs_dictionary names, files; /* The files are real paths, in the order of finding. */
-    int depth;
+    struct pcs_dictionary files; /* real paths, in the order of finding */
 };
-
-static bool has_name(const char *path, const char *pattern)
-{
-    return fnmatch(pattern, path, FNM_EXTMATCH) == 0;
-}
 
 static void add_file(struct search *search, const char *path)
 {
@@ -40,81 +35,78 @@ static void add_file(struct search *search, const char *path)
         pcs_dictionary_add_text(&search->files, real.text);
 }
 
-/* A package counts as a whole. The limit ends a cycle of links. */
-static int add_entry(void *context, const char *directory, const char *name)
+/** Add the files of a module such as a.b.c, which are those of a, a.b and a.b.c. */
+static void add_module(struct search *search, const char *root, const char *name)
 {
-    struct search *search = context;
-    const struct pcs_file_path path = pcs_path("%s/%s", directory, name);
+    struct pcs_file_path path = pcs_path("%s", root);
 
-    if (has_name(name, "*.py"))
-        add_file(search, path.text);
-    search->depth++;
-    if (!name[strspn(name, WORD)] && search->depth < PACKAGE_DEPTH_MAX)
-        (void)pcs_path_visit(path.text, add_entry, search);
-    search->depth--;
-    return 0;
-}
-
-static void add_name(struct search *search, const char *start, size_t length)
-{
-    const struct pcs_file_path name = pcs_path("%.*s", (int)length, start);
-    const int known = search->names.n;
-    const int number = pcs_dictionary_add_text(&search->names, name.text);
-
-    if (number < known || strcmp(name.text, "pcollsim") == 0)
+    if (fnmatch("?(.)pcollsim?(.*)", name, FNM_EXTMATCH) == 0) /* It counts as installed. */
         return;
-    for (int i = 0; i < search->roots.items_n; i++) {
-        const struct pcs_file_path path =
-            *name.text == '/' ? name : pcs_path("%s/%s", search->roots.items[i], name.text);
-        if (has_name(name.text, PARTS))
-            add_file(search, path.text);
+    for (; *(name += strspn(name, ".")); name += strcspn(name, ".")) {
+        path = pcs_path("%s/%.*s", path.text, (int)strcspn(name, "."), name);
         add_file(search, pcs_path("%s.py", path.text).text);
-        (void)pcs_path_visit(path.text, add_entry, search);
+        add_file(search, pcs_path("%s/__init__.py", path.text).text);
     }
 }
 
-static void search_line(struct search *search, const char *line)
+static void add_import(struct search *search, const char *path, const char *text,
+                       const regmatch_t groups[GROUPS])
 {
-    const bool imports = strstr(line, "import"), adds_root = strstr(line, "sys.path");
+    const int dots = groups[DOTS].rm_eo - groups[DOTS].rm_so;
+    const struct pcs_file_path module =
+        pcs_path("%.*s", groups[MODULE].rm_eo - groups[MODULE].rm_so, text + groups[MODULE].rm_so);
+    struct pcs_file_path package = pcs_path("%s", path);
 
-    for (const char *at = line; (at = strpbrk(at, WORD "./")); at += strspn(at, WORD "./-")) {
-        const struct pcs_file_path text = pcs_path("%.*s", (int)strspn(at, WORD "./-"), at);
-        const char *word = strpbrk(text.text, WORD), *slash = strrchr(text.text, '/');
-        const bool is_quoted = at > line && strchr("\"'", at[-1]) && !has_name(line, WRITES);
-        if (word && imports)
-            add_name(search, word, strspn(word, WORD));
-        if (word && (has_name(text.text, is_quoted ? PARTS : SCRIPTS) || (is_quoted && adds_root)))
-            add_name(search, text.text, strlen(text.text));
-        if (slash && has_name(slash, SCRIPTS)) /* as in $HERE/policy.py */
-            add_name(search, slash + 1, strlen(slash + 1));
+    for (int i = 0; i < dots; i++)
+        package = pcs_path_directory(package.text);
+    for (const char *at = text + groups[NAMES].rm_so;
+         (at += strspn(at, SEPARATORS)) < text + groups[NAMES].rm_eo;
+         at += strcspn(at, SEPARATORS)) {
+        const struct pcs_file_path name =
+            pcs_path("%s.%.*s", module.text, (int)strcspn(at, SEPARATORS ";#"), at);
+        for (int i = 0; i < (dots > 0 ? 1 : search->roots.items_n); i++)
+            add_module(search, dots > 0 ? package.text : search->roots.items[i], name.text);
     }
 }
 
-static void search_file(struct search *search, const char *path, bool is_program)
+static void search_file(struct search *search, const regex_t *import, const char *path)
 {
-    char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){}), *rest = NULL;
-    const bool is_script =
-        text && (is_program ? strncmp(text, "#!", 2) == 0 : has_name(path, SCRIPTS));
+    char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){});
+    regmatch_t groups[GROUPS];
 
-    for (char *line = is_script ? strtok_r(text, "\n", &rest) : NULL; line;
-         line = strtok_r(NULL, "\n", &rest)) {
-        if (line[strspn(line, " \t")] != '#')
-            search_line(search, line);
-    }
+    for (const char *at = text; at && regexec(import, at, GROUPS, groups, 0) == 0;
+         at += groups[0].rm_eo)
+        add_import(search, path, at, groups);
     free(text);
+}
+
+/* An installer leaves NAME-VERSION.dist-info or .egg-info beside the packages. */
+static int is_installation(void *, const char *, const char *name)
+{
+    return fnmatch("*-*.dist-info", name, 0) == 0 || fnmatch("*-*.egg-info", name, 0) == 0;
+}
+
+static void add_plain_directories(struct pcs_words *roots, const char *list)
+{
+    for (; list && *(list += strspn(list, ":")); list = strchr(list, ':')) {
+        const struct pcs_file_path root = pcs_path("%.*s", (int)strcspn(list, ":"), list);
+        if (pcs_path_visit(root.text, is_installation, NULL) == 0)
+            pcs_words_add(roots, "%s", root.text);
+    }
 }
 
 char *pcs_policy_sha256(const char *path)
 {
     struct search search = {};
+    regex_t import;
     SHA2_CTX sha;
 
+    if (regcomp(&import, IMPORT, REG_EXTENDED) != 0)
+        pcs_exit_without_memory();
     add_file(&search, path);
     const char *real = search.files.n > 0 ? pcs_dictionary_key(&search.files, 0) : path;
     pcs_words_add(&search.roots, "%s", pcs_path_directory(real).text);
-    for (const char *at = getenv("PYTHONPATH"); at && *(at += strspn(at, ":"));
-         at = strchr(at, ':'))
-        pcs_words_add(&search.roots, "%.*s", (int)strcspn(at, ":"), at);
+    add_plain_directories(&search.roots, getenv("PYTHONPATH"));
     SHA256Init(&sha);
     for (int i = 0; i < search.files.n; i++) {
         const struct pcs_file_path file =
@@ -122,11 +114,11 @@ char *pcs_policy_sha256(const char *path)
         char hash[SHA256_DIGEST_STRING_LENGTH] = "";
         if (SHA256File(file.text, hash))
             SHA256Update(&sha, (const uint8_t *)hash, strlen(hash));
-        search_file(&search, file.text, i == 0);
+        search_file(&search, &import, file.text);
     }
     char *digest = search.files.n > 1 ? pcs_or_exit(SHA256End(&sha, NULL)) : SHA256File(path, NULL);
+    regfree(&import);
     pcs_words_fini(&search.roots);
-    pcs_dictionary_fini(&search.names);
     pcs_dictionary_fini(&search.files);
     return digest;
 }

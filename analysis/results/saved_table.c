@@ -59,19 +59,27 @@ static struct pcs_column find_column(const char *name)
     return *column;
 }
 
-bool pcs_saved_table_is_namesake(const struct pcs_csv_reader *csv, int field)
+bool pcs_saved_table_is_added(const struct pcs_csv_reader *csv, int field)
 {
     const struct pcs_column column = find_column(csv->names[field]);
 
-    return column.companion && pcs_rows_find(csv, &column) != field;
+    return column.name ? column.companion && pcs_rows_find(csv, &column) != field
+                       : !is_in_scenario(csv->names[field]);
 }
 
-bool pcs_saved_table_is_added(const struct pcs_csv_reader *csv, int field)
+/* pcollsim writes the keys before run_id, and behind it their numbers, such as costs.call_s. */
+bool pcs_saved_table_is_users(const struct pcs_csv_reader *csv, int field)
 {
     const char *name = csv->names[field];
+    const int keys_end = pcs_csv_reader_find(csv, "run_id");
 
-    return (!find_column(name).name && !is_in_scenario(name)) ||
-           pcs_saved_table_is_namesake(csv, field);
+    if (!is_in_scenario(name))
+        return pcs_saved_table_is_added(csv, field);
+    for (int key = 0; key < keys_end && pcs_quantities_has_unit(name); key++) {
+        if (is_in_scenario(csv->names[key]) && pcs_starts_with(name, csv->names[key]))
+            return false;
+    }
+    return field > keys_end;
 }
 
 /* Keys stand before run_id. If the columns were reordered, keys are recognised by their names. */
@@ -111,7 +119,6 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
         pcs_csv_reader_refuse_at(csv, strchr(csv->fields[0], '\0'),
                                  "no column run_id in the header");
     for (int i = 0; rc > 0 && count_filled(csv) < 2; i++) {
-        csv->has_remarks |= strncmp(csv->fields[0], "sep=", 4) != 0;
         csv->separator = 0;
         rc = i < TITLE_LINES_MAX ? pcs_csv_reader_line(csv) : -1;
     }

@@ -1,9 +1,12 @@
 #include "sim/sweep/kept.h"
 
 #include <errno.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+
+#include <sha2.h>
 
 #include "sim/base/system/file.h"
 #include "sim/base/text/memory_stream.h"
@@ -46,10 +49,20 @@ enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *
         return PCS_FAILED;
     if (notices)
         pcs_notify(notices,
-                   "note: an earlier table has runs or edits that the new one will lack, so it is "
-                   "kept as %s",
+                   "note: an earlier table has other runs or may have edits, so it is kept as %s",
                    copy.text);
     return PCS_OK;
+}
+
+static enum pcs_status print_to_memory(char **text, size_t *length, const char *name,
+                                       pcs_print_function *print, const void *context,
+                                       struct pcs_error *error)
+{
+    FILE *out = pcs_memory_stream_open(text, length);
+    const enum pcs_status status = pcs_output_stream_write(out, name, print, context, error);
+
+    fclose(out);
+    return status;
 }
 
 enum pcs_status pcs_keep_printed(const char *folder, const char *name, pcs_print_function *print,
@@ -58,10 +71,8 @@ enum pcs_status pcs_keep_printed(const char *folder, const char *name, pcs_print
 {
     char *text = NULL;
     size_t length = 0;
-    FILE *out = pcs_memory_stream_open(&text, &length);
-    enum pcs_status status = pcs_output_stream_write(out, name, print, context, error);
+    enum pcs_status status = print_to_memory(&text, &length, name, print, context, error);
 
-    fclose(out);
     if (status == PCS_OK)
         status = pcs_keep_text(folder, name, text, length, notices, error);
     free(text);
@@ -82,6 +93,32 @@ enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *
                       error) < 0)
         return PCS_FAILED;
     const enum pcs_status status = pcs_keep_text(folder, name, text, length, notices, error);
+    free(text);
+    return status;
+}
+
+enum pcs_status pcs_replace_table(const char *folder, const char *name, pcs_print_function *print,
+                                  const void *context, const struct pcs_notices *notices,
+                                  struct pcs_error *error)
+{
+    const struct pcs_file_path path = pcs_path("%s/%s", folder, name);
+    const struct pcs_file_path record =
+        pcs_path("%s/sweep-hash-%.*s", folder, (int)strcspn(name, "."), name);
+    char hash[SHA256_DIGEST_STRING_LENGTH];
+    const bool is_ours =
+        SHA256File(path.text, hash) && pcs_file_has_contents(record.text, hash, strlen(hash));
+    char *text = NULL;
+    size_t length = 0;
+    enum pcs_status status = print_to_memory(&text, &length, name, print, context, error);
+    const bool is_same = status == PCS_OK && pcs_file_has_contents(path.text, text, length);
+
+    if (status == PCS_OK && !is_ours && !is_same)
+        status = pcs_keep_file(folder, name, name, notices, error);
+    SHA256Data((const uint8_t *)text, length, hash);
+    const struct pcs_output outputs[] = {{path.text, pcs_output_print_text, text, NULL},
+                                         {record.text, pcs_output_print_text, hash, NULL}};
+    if (status == PCS_OK && !(is_same && pcs_path_is_file(record.text)))
+        status = pcs_output_files_write(outputs, countof(outputs), error);
     free(text);
     return status;
 }

@@ -26,4 +26,10 @@ enum pcs_status pcs_keep_printed(const char *folder, const char *name, pcs_print
 enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *source,
                               const struct pcs_notices *notices, struct pcs_error *error);
 
+/** Write the table @p name and record its hash. Unless the old table has the recorded hash or the
+ *  new bytes, somebody else has written it, and it is kept. Blocks. */
+enum pcs_status pcs_replace_table(const char *folder, const char *name, pcs_print_function *print,
+                                  const void *context, const struct pcs_notices *notices,
+                                  struct pcs_error *error);
+
 #endif

@@ -23,6 +23,8 @@ static bool is_worse(const struct pcs_run_state *a, const struct pcs_run_state *
 {
     if ((a->exit_code == 0) != (b->exit_code == 0))
         return a->exit_code != 0;
+    if (a->time_us != b->time_us)
+        return a->time_us < b->time_us;
     return a->is_stale != b->is_stale ? a->is_stale : a->release < b->release;
 }
 
@@ -45,6 +47,7 @@ static void offer(const struct pcs_plan *plan, struct pcs_planned_run *run,
     offered.is_stale = strcmp(stored->program, pcs_version_text()) != 0;
     offered.release = pcs_release_of(stored->program);
     offered.machine = stored->machine ? pcs_simulator_find(stored->machine) : run->machine;
+    offered.time_us = stored->folder && *stored->policy.digest ? LLONG_MAX : stored->time_us;
     offered.has_alias = is_alias;
     if (is_alias)
         snprintf(offered.id, sizeof offered.id, "%s", stored->id);

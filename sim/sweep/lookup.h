@@ -2,7 +2,8 @@
  * Which stored run counts for each planned one, and which runs remain to be done.
  *
  * A stored run counts if it has the same id or alias, machine and data. A finished run is preferred
- * to a failure, and a run of this build to one of another build.
+ * to a failure, and a run of this build to one of another build. Of a policy's runs, the latest
+ * counts.
  */
 #ifndef PCS_SWEEP_LOOKUP_H
 #define PCS_SWEEP_LOOKUP_H

@@ -25,6 +25,7 @@ struct pcs_run_state {
     enum pcs_failure failure;
     enum pcs_simulator machine;
     int release;         /**< that stored it */
+    long long time_us;   /**< of a policy's runs, the latest counts */
     bool is_stale;       /**< another build stored it */
     bool has_folder;     /**< it was read from its result folder */
     bool has_other_data; /**< the run was also stored with data files that have changed since */
@@ -85,6 +86,8 @@ struct pcs_plan {
     bool has_refused;   /**< a combination could not be planned */
     uint64_t refused_index; /**< or the sweep's count, if the fault is in no single one */
     bool has_valid;         /**< another one could */
+    bool has_other_figures; /**< a repeated run has not given its stored figures */
+    int signal;             /**< that interrupted the runs, or 0 */
 };
 
 /**

@@ -1,5 +1,6 @@
 #include "sim/sweep/policy_runs.h"
 
+#include "sim/base/version/result_names.h"
 #include "sim/run/policy/source.h"
 
 void pcs_policy_runs_add_keys(struct pcs_plan *plan)
@@ -29,7 +30,9 @@ static bool holds_other_run(const char *result, const struct pcs_stored_run *row
     struct pcs_error error;
     const bool is_read = pcs_manifest_read(result, &manifest, &error) == PCS_OK;
     const bool is_other = is_read && strcmp(manifest.machine, row->machine) == 0 &&
-                          manifest.content_id && strcmp(manifest.content_id, row->content_id) != 0;
+                          manifest.content_id &&
+                          (strcmp(manifest.content_id, row->content_id) != 0 ||
+                           !pcs_result_has_file(result, PCS_SUMMARY_CSV));
 
     pcs_manifest_fini(&manifest);
     return is_other;

@@ -17,8 +17,8 @@ void pcs_policy_runs_add_keys(struct pcs_plan *plan);
 void pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run,
                               const struct pcs_scenario *scenario);
 
-/** @return whether a finished row must not count, because its result folder has since been replaced
- *          by that of other data. Blocks. */
+/** @return whether a finished row must not count, because its result folder has since been
+ * withdrawn, or replaced by that of other data. Blocks. */
 bool pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row);
 
 /** @return PCS_BAD_INPUT with @p error if a selected run has a policy, but nothing names its file

@@ -23,7 +23,7 @@ struct table {
     const struct pcs_plan *plan;
     const struct pcs_previous_table *previous; /* or NULL */
     const int *previous_rows;                  /* of each run */
-    bool has_failed;
+    bool has_failed, is_header_only;
     bool has_barrier, has_seed; /* as columns of their own */
     bool trains;
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1]; /* all that a stored row can have */
@@ -182,7 +182,7 @@ static int put_table(const void *context, FILE *out)
         pcs_quantities_add(&table.quantities, plan->keys[i], plan, (int)plan->runs_n, value_in_run);
     put_header(&table, out);
     for (const struct pcs_planned_run *run = plan->runs; run < plan->runs + plan->runs_n; run++) {
-        if (run->stored.text && (run->stored.exit_code != 0) == table.has_failed)
+        if (!table.is_header_only && run->stored.text && (run->stored.exit_code != 0) == table.has_failed)
             put_row(&table, run, out);
     }
     pcs_quantities_fini(&table.quantities);
@@ -213,16 +213,17 @@ static void write_log(const struct pcs_planned_run *run, const char *folder)
 }
 
 /** Read the previous table, and find the row of each run in it. */
-static void match_previous(const struct table *table, const char *path,
+static void match_previous(struct table table, const char *path,
                            struct pcs_previous_table *previous, int *rows)
 {
-    const struct pcs_plan *plan = table->plan;
+    const struct pcs_plan *plan = table.plan;
     char *header = NULL;
     size_t length = 0;
     FILE *out = pcs_memory_stream_open(&header, &length);
 
     fputc(',', out);
-    put_header(table, out);
+    table.is_header_only = true;
+    put_table(&table, out);
     fclose(out);
     header[length - 1] = ',';
     pcs_previous_table_read(previous, path,
@@ -237,14 +238,14 @@ static void match_previous(const struct table *table, const char *path,
         if (rows[i] < 0 && *run->stored.id)
             rows[i] = pcs_previous_table_carry(previous, run->stored.id);
         if (rows[i] >= 0)
-            pcs_previous_table_check_row(previous, rows[i], run->stored.text, run->values);
+            pcs_previous_table_check_row(previous, rows[i], run->stored.text, run->policy.digest);
         else
             rows[i] = pcs_previous_table_find_predecessor(previous, run->stored.text, run->values);
     }
 }
 
 enum pcs_status pcs_results_write_failures(const struct pcs_plan *plan, const char *folder,
-                                           struct pcs_error *error)
+                                           const struct pcs_notices *notices, struct pcs_error *error)
 {
     const struct table failures = make_table(plan, true);
 
@@ -252,18 +253,18 @@ enum pcs_status pcs_results_write_failures(const struct pcs_plan *plan, const ch
         if (plan->runs[i].stored.exit_code)
             write_log(&plan->runs[i], folder);
     }
-    return pcs_output_file_write(pcs_path("%s/failed.csv", folder).text, put_table, &failures,
-                                 error);
+    return pcs_replace_table(folder, "failed.csv", put_table, &failures, notices, error);
 }
 
-/* A table that cannot be read, or that the user has saved in another form meanwhile, is kept too.
- */
+/* Even a table that pcollsim wrote is kept if the new one lacks some of its results. */
 static enum pcs_status keep_previous(const struct pcs_previous_table *previous, const char *folder,
                                      const struct pcs_notices *notices, struct pcs_error *error)
 {
-    if (!pcs_previous_table_has_rest(previous) || !pcs_path_has(folder, PCS_RESULTS_CSV))
+    const bool has_other_runs = pcs_previous_table_has_other_runs(previous);
+
+    if (!(has_other_runs || previous->has_other_figures) || !pcs_path_has(folder, PCS_RESULTS_CSV))
         return PCS_OK;
-    if (pcs_previous_table_has_other_runs(previous) &&
+    if (has_other_runs &&
         pcs_keep_file(folder, PCS_SWEEP_CLUSTERS, PCS_SWEEP_CLUSTERS, NULL, error) != PCS_OK)
         return PCS_FAILED;
     return pcs_keep_file(folder, PCS_RESULTS_CSV, PCS_RESULTS_CSV, notices, error);
@@ -278,13 +279,13 @@ enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folde
     struct pcs_previous_table previous;
     int *rows = PCS_NEW(int, plan->runs_n);
 
-    match_previous(&table, path.text, &previous, rows);
+    match_previous(table, path.text, &previous, rows);
     table.previous = &previous;
     table.previous_rows = rows;
     const bool is_written = keep_previous(&previous, folder, notices, error) == PCS_OK &&
-                            pcs_results_write_failures(plan, folder, error) == PCS_OK &&
+                            pcs_results_write_failures(plan, folder, notices, error) == PCS_OK &&
                             pcs_plan_write_clusters(plan, folder, error) == PCS_OK &&
-                            pcs_output_file_write(path.text, put_table, &table, error) == PCS_OK;
+                            pcs_replace_table(folder, PCS_RESULTS_CSV, put_table, &table, notices, error) == PCS_OK;
     pcs_previous_table_fini(&previous);
     free(rows);
     return is_written ? PCS_OK : PCS_FAILED;

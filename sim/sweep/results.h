@@ -10,10 +10,9 @@
 
 /** Write only failed.csv and the logs. */
 enum pcs_status pcs_results_write_failures(const struct pcs_plan *plan, const char *folder,
-                                           struct pcs_error *error);
+                                           const struct pcs_notices *notices, struct pcs_error *error);
 
-/** Write both from the results in the plan. The old table is kept unless the new one has all of it.
- */
+/** Write both from the results in the plan. The old table is kept if it has other results or edits. */
 enum pcs_status pcs_results_write(const struct pcs_plan *plan, const char *folder,
                                   const struct pcs_notices *notices, struct pcs_error *error);
 

@@ -31,6 +31,9 @@ struct pcs_rows {
 enum pcs_status pcs_rows_open(struct pcs_rows *rows, const char *folder, struct pcs_sweep_part part,
                               bool is_locked, struct pcs_error *error);
 
+/** @return the row of summary.csv of a run that has succeeded, to free() */
+char *pcs_rows_summary(const struct pcs_execution *execution, const char *id);
+
 /** Append a line, all of it or nothing. From any thread. */
 void pcs_rows_add(struct pcs_rows *rows, const char *id, const struct pcs_data_digest *data,
                   const struct pcs_policy_identity *policy, const struct pcs_execution *execution);

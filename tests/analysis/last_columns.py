@@ -134,7 +134,7 @@ class Columns(Case):
         self.pcollsim("sweep", "old", "--collect")
         with open("old/results.csv") as file:
             header, *rows = csv.reader(file)
-        self.assertEqual(header[-6:], LAST + LAST[:2])
+        self.assertEqual(header[-6:], LAST + [f"user.{name}" for name in LAST[:2]])
         for cells in rows:
             self.assertEqual(cells[-5:], ["", "", "", "a", "7"])
             self.assertEqual(float(cells[-6]), float(cells[header.index("active_mean")]) /

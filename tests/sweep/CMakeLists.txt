@@ -34,4 +34,7 @@ pcs_add_script_test(old_sweeps.sh PARTS store report sweep SANITIZED TIMEOUT 300
 pcs_add_script_test(sweep_options.sh PARTS store sweep SANITIZED TIMEOUT 300)
 pcs_add_script_test(address_limits.sh PARTS sweep INTEGRATION)
 pcs_add_python_test(kept_files.py PARTS store sweep SANITIZED)
+# A run that the built-in machine ends early does not release what its ranks have allocated.
+pcs_add_python_test(policy_check.py PARTS policies sweep SANITIZED_LONG TIMEOUT 600
+  ENVIRONMENT LSAN_OPTIONS=detect_leaks=0)
 pcs_add_python_test(doubts.py PARTS sweep rounds)

@@ -1,5 +1,6 @@
 """A sweep loses no table and no definition, whatever happens to it."""
 import os
+import random
 import resource
 import shutil
 import signal
@@ -65,6 +66,35 @@ class KeptFiles(Case):
     def test_other_figures_under_the_same_ids_are_kept(self):
         self.pcollsim("sweep", "kinds.yaml", "-o", "out", "--machine", "rounds")
         self.assertEqual(Path("out/results-before-1.csv").read_bytes(), self.table)
+
+    def test_a_table_is_kept_after_any_edit(self):
+        draw = random.Random(1)
+        for _ in range(25):
+            at = draw.randrange(self.table.index(b"\n"), len(self.table))
+            digit = b"1" if self.table[at:at + 1] == b"7" else b"7"
+            edited = self.table[:at] + digit + self.table[at + 1:]
+            Path("out/results.csv").write_bytes(edited)
+            self.pcollsim("sweep", "out", "-q")
+            self.assertEqual(tables("out"), [edited, self.table])
+            os.remove("out/results-before-1.csv")
+
+    def test_an_edited_list_of_failures_is_kept(self):
+        edited = Path("out/failed.csv").read_text() + "# none of them\n"
+        Path("out/failed.csv").write_text(edited)
+        self.assertIn("kept as out/failed-before-1.csv", self.told("sweep", "out"))
+        self.assertEqual(Path("out/failed-before-1.csv").read_text(), edited)
+
+    def test_a_column_whose_name_the_sweep_needs_gets_a_prefix(self):
+        header, *rows = self.table.decode().splitlines()
+        Path("out/results.csv").write_text("\n".join(
+            [f"{header},collective.grace_s,collective.grace", *(f"{row},a,b" for row in rows), ""]))
+        self.pcollsim("sweep", "out")
+        for _ in range(2):
+            self.pcollsim("sweep", "out", "--vary", "collective.grace=0s,1ms")
+            self.assertEqual([(row["collective.grace_s"], row["user.collective.grace_s"],
+                               row["user.collective.grace"]) for row in read("out/results.csv")],
+                             [("", "a", "b")] * 2 + [("0", "a", "b")] * 2 + [("0.001", "", "")] * 2)
+        self.assertEqual(names("out", "results-*"), ["results-before-1.csv"])
 
     def test_the_table_stays_if_all_runs_fail(self):
         failed = subprocess.run([PCOLLSIM, "sweep", "sizes.yaml", "-o", "out", "--memory", "1KiB"],

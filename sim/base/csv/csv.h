@@ -43,7 +43,6 @@ struct pcs_csv_reader {
     int width;    /**< how many columns there are */
 
     bool lacks_line_end; /**< the file has ended, perhaps within the line just read */
-    bool has_remarks;    /**< a comment or a title has been skipped */
 };
 
 /**

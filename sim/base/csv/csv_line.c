@@ -88,9 +88,7 @@ int pcs_csv_reader_line(struct pcs_csv_reader *reader)
         if (rc <= 0)
             return rc;
         const char *first = reader->lines.text + strspn(reader->lines.text, " \t,;");
-        if (is_comment(reader, first))
-            reader->has_remarks = true;
-        else if (*first)
+        if (*first && !is_comment(reader, first))
             return split(reader);
     }
 }

@@ -10,15 +10,16 @@ cp sweep/results.csv clean.csv
 call 0 report sweep
 mv out expected
 
-# saved_by COMMAND...: the table after this filter is as good as the clean one.
+# saved_by COMMAND...: the table after this filter is as good as the clean one, and is kept.
 saved_by() {
-    "$@" < clean.csv > sweep/results.csv
+    "$@" < clean.csv | tee saved.csv > sweep/results.csv
     call 0 report sweep
     cmp expected out || fail "the report differs after $*"
     call 0 report sweep --detail
     to_do 0 w.yaml -o sweep
     identical clean.csv sweep/results.csv
-    [ ! -e sweep/results-before-1.csv ] || fail "a copy was made after $*"
+    identical saved.csv sweep/results-before-1.csv
+    rm -f sweep/results-before-1.csv
 }
 german='s/,/;/g; 1!s/\./,/g; s/true/WAHR/; s/$/\r/'
 saved_by sed "$german"
@@ -39,7 +40,7 @@ for file in "$PCS_SOURCE"/tests/run/store/spreadsheet/results-{comma,no-line-end
     says out '^solo gives up to 19 % more goodput than sync'
 done
 
-# A column of notes changes no finding, wherever it stands. A column that labels groups does.
+# A column before run_id is a setting, whatever its cells are. One behind it changes no finding.
 # noted PLACE NAME EXPRESSION
 noted() {
     awk -v name="$2" '{ cell = NR == 1 ? name : '"$3"'; print '"$1"' }' clean.csv > noted.csv
@@ -47,12 +48,12 @@ noted() {
 }
 call 0 report clean.csv
 grep -v '^More' out > finding
-noted 'cell "," $0' note 'NR == 2 ? "odd" : ""'
+noted '$0 "," cell' note NR
 equal "$(grep -v '^More' out)" "$(cat finding)"
-noted 'cell "," $0' 'Unnamed: 0' NR
+noted 'cell "," $0' '' NR
 equal "$(grep -v '^More' out)" "$(cat finding)"
-noted '$0 "," cell' costs NR
-equal "$(grep -v '^More' out)" "$(cat finding)"
+noted 'cell "," $0' batch '"size" NR'
+says out 'size9'
 noted 'cell "," $0' site 'NR % 2 ? "east" : "west"'
 says out 'east'
 
@@ -153,6 +154,7 @@ says sweep/results.csv ',machine,.*,caveats,network_revision,throughput_job,step
 equal "$(sed -n 12,13p sweep/results.csv)" "$(sed -n '9s/$/,"#1","two\nlines, ""quoted"""/p' clean.csv)"
 equal "$(grep -c ',,$' sweep/results.csv)" 11
 cp sweep/results.csv noted.csv
+rm sweep/results-before-1.csv || fail 'the sorted table was not kept'
 to_do 0 w.yaml -o sweep
 identical noted.csv sweep/results.csv
 [ ! -e sweep/results-before-1.csv ] || fail 'a copy was made although nothing was lost'

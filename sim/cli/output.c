@@ -1,12 +1,14 @@
 #include "sim/cli/output.h"
 
 #include <string.h>
+#include <unistd.h>
 
+#include "sim/base/system/path.h"
 #include "sim/cli/messages.h"
 
 bool pcs_cli_is_stdout(const char *path)
 {
-    return path && strcmp(path, "-") == 0;
+    return path && (strcmp(path, "-") == 0 || pcs_path_descriptor(path) == STDOUT_FILENO);
 }
 
 int pcs_cli_write(const char *command, const char *path, pcs_print_function *print,

@@ -1,6 +1,6 @@
 /*
  * The functions of sim/base/system/output_file.h for commands. Each prints its error and returns an
- * exit code. The path "-" means stdout.
+ * exit code. The path "-" means stdout, as does /dev/stdout.
  */
 #ifndef PCS_CLI_OUTPUT_H
 #define PCS_CLI_OUTPUT_H

@@ -13,3 +13,4 @@ pcs_add_python_test(terminal.py:results PARTS run sweep report compare validate 
 pcs_add_python_test(user_locale.py PARTS compare report)
 pcs_add_python_test(vocabulary.py PARTS run sweep report INTEGRATION)
 pcs_add_python_test(replacing.py PARTS store compare report sweep SANITIZED)
+pcs_add_python_test(output_targets.py PARTS store report sweep SANITIZED)

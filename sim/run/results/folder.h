@@ -7,7 +7,6 @@
 
 #include <stdbool.h>
 #include <stdio.h>
-#include <sys/types.h>
 
 #include "sim/base/system/path.h"
 #include "sim/base/text/error.h"
@@ -19,8 +18,8 @@ struct pcs_folder {
     char *temporary;  /**< beside it: holds the lock file, and the work directory of each run */
     char *work;       /**< this run's own directory in there */
     int lock;         /**< the lock file; -1: there is none */
-    mode_t mode;      /**< its permissions: those of an empty folder that it replaces */
-    bool replaces;    /**< there is a folder of that name */
+    bool was_empty;   /**< an empty folder had that name at the start */
+    bool replaces;    /**< there is a folder of that name, with files */
     bool is_unlocked; /**< the file system has no lock that all hosts see */
     bool skips_sync;  /**< the caller may set this if a power failure can lose nothing of value */
 };
@@ -32,7 +31,8 @@ struct pcs_folder {
 
 /**
  * Begin a folder, and create the missing directories above it. One process at a time makes a folder
- * of that name. An empty folder may be in the way.
+ * of that name. A link is followed. An empty folder may be in the way: it stays until the end, and
+ * passes on its permissions.
  *
  * @param force  so may one with a manifest; files that the user added to it are kept
  * @param error  filled unless it returns PCS_OK

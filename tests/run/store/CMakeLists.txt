@@ -49,3 +49,4 @@ pcs_add_criterion_test(properties.c PARTS store scenario run report machine SANI
 pcs_add_criterion_cases(properties.c:long PARTS store scenario run report machine LONG TIMEOUT 1800
   CASES "thousands/*")
 pcs_add_python_test(saved_texts.py PARTS store platforms report SANITIZED_LONG)
+pcs_add_python_test(shared_folders.py PARTS store run SANITIZED)

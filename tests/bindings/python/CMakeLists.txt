@@ -9,3 +9,6 @@ pcs_add_python_test(frames.py PARTS python LONG)
 pcs_add_python_test(yaml_forms.py PARTS python scenario sweep)
 pcs_add_python_test(unread_columns.py PARTS python workloads import policies)
 pcs_add_python_test(habits.py PARTS python policies)
+
+# The files of pcoll_torch, without PyTorch.
+pcs_add_python_test(torch_files.py PARTS python torch)

@@ -1,5 +1,6 @@
 """Reading CSV files with precise errors, and writing files without destroying the user's."""
 import csv
+import errno
 import io
 import math
 import os
@@ -10,6 +11,9 @@ from pathlib import Path
 from typing import Iterator, Sequence, Union
 
 PathLike = Union[str, "os.PathLike[str]"]
+
+_POSIX_ACL, _NFS4_ACL = "system.posix_acl_access", "system.nfs4_acl"
+_ACL_GROUP_OBJ = 4
 
 
 def check_replaceable(path: Path, marker: str) -> None:
@@ -25,21 +29,81 @@ def check_replaceable(path: Path, marker: str) -> None:
                           "another directory")
 
 
+def make_directory(path: Path) -> None:
+    """Create a directory and its parents, or the directory to which a link leads."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    _follow(path).mkdir(exist_ok=True)
+
+
 def write_atomically(path: Path, text: str) -> None:
-    """Replace a file, which passes on its permissions. Process ids can repeat in containers."""
-    mode = path.stat().st_mode if path.exists() else None
-    if mode is not None and not mode & stat.S_IWUSR:
+    """Replace a file by the rules of sim/base/system/output_file.c."""
+    target = _follow(path)
+    is_new = not os.path.lexists(target)
+    if target.is_file() and not target.stat().st_mode & stat.S_IWUSR:
         raise PermissionError(f"will not replace {path}: it is read-only")
-    temporary = path.with_name(f".{path.name}.{secrets.token_hex(4)}.tmp")
-    temporary.touch(0o666 if mode is None else 0o600, exist_ok=False)
+    if not is_new and not stat.S_ISREG(target.lstat().st_mode):
+        with open(_open_in_place(target), "w", encoding="utf-8") as file:
+            file.write(text)
+        return
+    # Process ids can repeat in containers.
+    draft = target.with_name(f".{target.name}.{secrets.token_hex(4)}.tmp")
+    descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o666 if is_new else 0o600)
     try:
-        temporary.write_text(text, encoding="utf-8")
-        if mode is not None:
-            with suppress(OSError):  # Some file systems have no permissions.
-                temporary.chmod(stat.S_IMODE(mode))
-        temporary.replace(path)
+        with open(descriptor, "w", encoding="utf-8") as file:
+            with suppress(OSError):  # The draft stays private, or there is nothing to inherit.
+                _inherit(draft, target)
+            file.write(text)
+            file.flush()
+            os.fsync(descriptor)
+        draft.replace(target)
     finally:
-        temporary.unlink(missing_ok=True)
+        draft.unlink(missing_ok=True)
+
+
+def _follow(path: Path) -> Path:
+    """Return where the links at the end of `path` lead. Those of /proc name open files."""
+    while path.is_symlink() and not path.parent.resolve().is_relative_to("/proc"):
+        with suppress(FileNotFoundError):
+            path.stat()  # This raises if the system refuses to follow the link.
+        path = path.parent / path.readlink()
+    return path
+
+
+def _open_in_place(path: Path) -> int:
+    with suppress(FileNotFoundError):
+        if path.is_symlink() and path.samefile(f"/proc/self/fd/{path.name}"):
+            return os.dup(int(path.name))
+    return os.open(path, os.O_WRONLY | os.O_APPEND)
+
+
+def _inherit(draft: Path, old: Path) -> None:
+    """Pass on the owner, the mode and the ACL. Another group must not gain access."""
+    status = old.stat()
+    for owner in -1, status.st_uid:  # Only root can keep the owner.
+        with suppress(OSError):
+            os.chown(draft, owner, status.st_gid)
+    has_group = draft.stat().st_gid == status.st_gid
+    of_group = 0o7 if has_group else status.st_mode & 0o7
+    if acl := _read_acl(old, _POSIX_ACL):
+        for entry in range(4, len(acl), 8):  # An entry starts with its tag and its rights.
+            if acl[entry] == _ACL_GROUP_OBJ:
+                acl[entry + 2] &= of_group
+        os.setxattr(draft, _POSIX_ACL, acl)
+    elif has_group and (acl := _read_acl(old, _NFS4_ACL)):
+        os.setxattr(draft, _NFS4_ACL, acl)
+    else:
+        if _read_acl(draft, _POSIX_ACL):  # It comes from the directory's default ACL.
+            os.removexattr(draft, _POSIX_ACL)
+        draft.chmod(status.st_mode & (0o707 | of_group << 3))
+
+
+def _read_acl(path: Path, name: str) -> bytearray:
+    try:
+        return bytearray(os.getxattr(path, name) if hasattr(os, "getxattr") else b"")
+    except OSError as error:
+        if error.errno not in (errno.ENODATA, errno.ENOTSUP):
+            raise
+        return bytearray()
 
 
 def read_text(path: Path) -> str:

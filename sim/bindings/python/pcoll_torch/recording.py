@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import IO, NamedTuple, Optional, Sequence
 
-from .files import check_replaceable, write_atomically
+from .files import check_replaceable, make_directory, write_atomically
 
 FORMAT = 1
 MANIFEST = "recording.yaml"
@@ -80,7 +80,7 @@ class EarlierRecording:
 
     def __init__(self, directory: Path) -> None:
         self._directory = directory
-        directory.mkdir(parents=True, exist_ok=True)
+        make_directory(directory)
         check_replaceable(directory / MANIFEST, "\nwarmup_steps: ")
         check_replaceable(directory / _BUCKETS, f"{_BUCKETS_HEADER}bucket")
         names = os.listdir(directory)

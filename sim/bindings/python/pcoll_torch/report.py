@@ -6,7 +6,7 @@ import tempfile
 from pathlib import Path
 from typing import Any, Optional
 
-from .files import check_replaceable, write_atomically
+from .files import check_replaceable, make_directory, write_atomically
 from .outcome import Curve, Outcome, Range
 
 _CSV, _PLOT = "replay.csv", "replay.svg"
@@ -50,7 +50,7 @@ def _format_range(values: Optional[Range], bound: str) -> str:
 def prepare(directory: Path) -> None:
     """Fail before the training starts if its results could not be written."""
     importlib.import_module("matplotlib.figure")
-    directory.mkdir(parents=True, exist_ok=True)
+    make_directory(directory)
     check_replaceable(directory / _CSV, ",".join(_COLUMNS))
     check_replaceable(directory / _PLOT, _CREATOR)
     tempfile.TemporaryFile(dir=directory).close()

@@ -275,7 +275,7 @@ def check_mixing_kept_and_discarded_passes_is_an_error():
 
 def describe_patches(model):
     return (dict(vars(dist.ProcessGroup)), dict(vars(torch._C._distributed_c10d.Work)),
-            sys.getswitchinterval(), "_sync_buffers" in vars(model),
+            sys.getswitchinterval(), [name for name in vars(model) if "_sync_buf" in name],
             [len(each._backward_hooks or ()) for each in model.parameters()])
 
 

@@ -13,8 +13,8 @@ import torch.distributed as dist
 from lightning.pytorch.utilities.exceptions import SIGTERMException
 
 import pcoll_torch
-from ranks import (WARMUP, Events, WaitingClock, assert_equal_on_all_ranks, main, read_manifest,
-                   read_rows, weights)
+from ranks import (CAN_SKIP, WARMUP, Events, WaitingClock, assert_equal_on_all_ranks, main,
+                   read_manifest, read_rows, weights)
 from trainer_checks import Hold, assert_counted_once
 
 STEPS = 10
@@ -134,6 +134,17 @@ def check_a_trainer_can_be_pickled_for_spawned_ranks():
     pcoll_torch.attach(trainer, "solo", record="pickled")
     pickle.loads(pickle.dumps(trainer)).fit(module)
     assert_counted_once(module.counts, "pickled", STEPS)
+
+
+def check_skipping_the_last_bucket_is_refused():
+    if not CAN_SKIP:
+        return
+    trainer, module = make(strategy=lightning.pytorch.strategies.DDPStrategy(
+        static_graph=True, skip_all_reduce_unused_params=True, bucket_cap_mb=1))
+    module.unused = torch.nn.Linear(600, 600)  # The weight fills a bucket, and the bias is last.
+    pcoll_torch.attach(trainer, "solo")
+    with pytest.raises(RuntimeError, match="skip_all_reduce_unused_params.*freeze"):
+        trainer.fit(module)
 
 
 def check_refusals_name_the_cure():

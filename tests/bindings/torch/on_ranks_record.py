@@ -14,7 +14,8 @@ import torch.distributed as dist
 from torch.distributed.algorithms.ddp_comm_hooks.default_hooks import allreduce_hook
 
 import pcoll_torch
-from ranks import WARMUP, WIDE, Clock, batch_loss, main, network, read_rows, train, weights, wrap
+from ranks import (CAN_SKIP, WARMUP, WIDE, Clock, batch_loss, main, network, read_manifest,
+                   read_rows, train, weights, wrap)
 
 
 def check_training_is_unchanged_and_buckets_are_listed():
@@ -85,6 +86,50 @@ def check_join_records_only_real_steps():
         train(model, 5 + dist.get_rank())
     recorder.close()
     assert len(read_rows("join", dist.get_rank())) == 5 + dist.get_rank() - WARMUP
+
+
+class Branches(torch.nn.Module):
+    """Each of its three parameters fills a bucket."""
+
+    def __init__(self, unused):
+        super().__init__()
+        self.factors = torch.nn.ParameterList(torch.ones(2**18) for _ in range(3))
+        self.used = [index for index in range(3) if index != unused]
+
+    def forward(self, points):
+        return points * sum(self.factors[index][0] for index in self.used)
+
+
+def start_skipping(rule, unused, option):
+    model = wrap(Branches(unused), skip_all_reduce_unused_params=True, **{option: True})
+    return model, (pcoll_torch.attach(model, rule, record="skips") if rule
+                   else pcoll_torch.record(model, "skips"))
+
+
+def check_skipping_the_last_bucket_is_refused():
+    """A static graph puts the unused parameters last. Otherwise the first parameter is last."""
+    for case in [(None, 1, "static_graph"), ("solo", 1, "static_graph"),
+                 (None, 0, "find_unused_parameters"),
+                 ("sync", 0, "find_unused_parameters")] if CAN_SKIP else []:
+        model, handle = start_skipping(*case)
+        with pytest.raises(RuntimeError, match="skip_all_reduce_unused_params.*freeze"):
+            train(model, WARMUP + 1)
+        handle.close()
+
+
+def check_skipping_other_buckets_or_none_works():
+    for rule, unused, option in [(None, None, "static_graph"), ("sync", None, "static_graph"),
+                                 (None, 2, "find_unused_parameters"),
+                                 ("sync", 1, "find_unused_parameters")] if CAN_SKIP else []:
+        plain = wrap(Branches(unused), **{option: True})
+        model, handle = start_skipping(rule, unused, option)
+        train(plain, WARMUP + 2)
+        train(model, WARMUP + 2)
+        handle.close()
+        assert torch.allclose(weights(model), weights(plain), rtol=0, atol=1e-6)
+        assert len(read_rows("skips", dist.get_rank())) == 2
+        dist.barrier()
+        assert read_manifest("skips")["other_collectives"] == (option != "static_graph")
 
 
 def check_only_a_recording_is_replaced():

@@ -1,6 +1,7 @@
 """What the scripts that run on real ranks share. Ranks order their steps by files, not by time."""
 import csv
 import faulthandler
+import inspect
 import itertools
 import json
 import os
@@ -15,6 +16,7 @@ import torch.distributed as dist
 from torch.nn.parallel import DistributedDataParallel
 
 WARMUP = 3
+CAN_SKIP = "skip_all_reduce_unused_params" in inspect.signature(DistributedDataParallel).parameters
 _event_numbers = itertools.count()
 
 

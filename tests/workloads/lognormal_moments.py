@@ -42,9 +42,30 @@ class Moments(Case):
                          "workload.compute.mean": ["5ms", "6ms"]})
         self.assertEqual(len(read("sweep/results.csv")), 3)
 
+    def test_an_override_of_the_other_form_names_the_conflict(self):
+        forms = {"mean": "5ms", "sd": "1ms"}, {"median": "5ms", "sigma": 0.5}
+        for own, other in forms, forms[::-1]:
+            model = {"distribution": "lognormal", **own}
+            for path, compute in (("workload.compute", model),
+                                  ("workload.compute.of", {"distribution": "scale", "factor": 2,
+                                                           "of": model})):
+                job = self.write("job.yaml", {**JOB, "workload": {"compute": compute}})
+                form = "lognormal with " + " and ".join(own)
+                both = [f"{path}.{name}={value}" for name, value in other.items()]
+                for settings in both[:1], both[1:], both:
+                    key = settings[0].partition("=")[0]
+                    options = [f"--set={setting}" for setting in settings]
+                    self.assertIn(f"--set {settings[0]}: {key} conflicts with {next(iter(own))};",
+                                  self.refused("run", job, *options))
+                    self.assertRegex(self.told("sweep", job, "--repeat=1", "--list", *options),
+                                     f"{key} is left out: [a-z ]* {form}")
+                    self.assertRegex(self.refused("sweep", job, f"--vary={settings[0]}", "--list"),
+                                     f"^--vary {settings[0]}: .*{form}")
+
     def test_bad_parameters_are_refused(self):
         for parameters, cause in (("mean: 1ms", "sd is missing"), ("sd: 1ms", "mean is missing"),
-                                  ("mean: 1ms, sigma: 1", "either median and sigma or mean and sd"),
+                                  ("mean: 1ms, sigma: 1", "mean conflicts with sigma"),
+                                  ("mean: 1ms, mu: 1", "either median and sigma or mean and sd"),
                                   ("mean: 0s, sd: 1ms", "not positive"),
                                   ("mean: 1ms, sd: -1ms", "negative"),
                                   ("mean: 1ms, sd: 1", "no unit"),

@@ -230,28 +230,42 @@ static int read_parameter(const struct reader *reader, const struct pcs_node *no
 
 /* ---- a model ------------------------------------------------------------------------------ */
 
-static bool states_parameter(const struct pcs_node *model, const struct pcs_distribution *form)
+bool pcs_delay_has_parameter(const struct pcs_distribution *distribution, const char *name)
 {
-    const struct pcs_delay_parameter *parameter = form->parameters;
+    for (const struct pcs_distribution *const *one = pcs_distributions(); *one; one++) {
+        if (distribution && *one != distribution)
+            continue;
+        for (const struct pcs_delay_parameter *own = (*one)->parameters; own->name; own++) {
+            if (strcmp(own->name, name) == 0)
+                return true;
+        }
+    }
+    return false;
+}
 
-    while (parameter->name && !pcs_node_at(model, parameter->name))
-        parameter++;
-    return parameter->name;
+/* A key of the file outweighs an override, so that a conflict is blamed on the override. */
+static int weigh_form(const struct pcs_node *model, const struct pcs_distribution *form)
+{
+    int weight = 0;
+
+    for (const struct pcs_node *child = model->children; child; child = child->next) {
+        if (pcs_delay_has_parameter(form, child->key->text))
+            weight += child->is_override ? 2 : 3;
+    }
+    return weight;
 }
 
 const struct pcs_distribution *pcs_delay_spec_distribution(const struct pcs_node *model)
 {
     const struct pcs_node *name = pcs_node_at(model, "distribution");
-    const struct pcs_distribution *first = NULL;
+    const struct pcs_distribution *best = NULL;
 
     for (const struct pcs_distribution *const *one = pcs_distributions(); name && *one; one++) {
-        if (strcmp((*one)->name, name->text) != 0)
-            continue;
-        if (states_parameter(model, *one))
-            return *one;
-        first = first ? first : *one;
+        if (strcmp((*one)->name, name->text) == 0 &&
+            (!best || weigh_form(model, *one) > weigh_form(model, best)))
+            best = *one;
     }
-    return first;
+    return best;
 }
 
 static int find_distribution(const char *path, const struct pcs_node *node,
@@ -278,27 +292,32 @@ static int find_distribution(const char *path, const struct pcs_node *node,
 static int check_names(const char *path, const struct pcs_node *node,
                        const struct pcs_distribution *distribution, struct pcs_error *error)
 {
+    const bool is_lognormal = strcmp(distribution->name, pcs_lognormal.name) == 0;
+    const char *forms = "either median and sigma or mean and sd";
+
     for (const struct pcs_node *child = node->children; child; child = child->next) {
         const struct pcs_delay_parameter *parameter = distribution->parameters;
+        const char *name = child->key->text;
         struct pcs_phrase known = {"distribution"};
-        bool is_known = strcmp(child->key->text, "distribution") == 0;
-        for (; parameter->name; parameter++) {
-            is_known = is_known || strcmp(child->key->text, parameter->name) == 0;
-            pcs_phrase_list(&known, parameter->name, false);
-        }
-        if (is_known)
+        if (strcmp(name, "distribution") == 0 || pcs_delay_has_parameter(distribution, name))
             continue;
-        if (strcmp(distribution->name, pcs_lognormal.name) == 0)
-            known =
-                (struct pcs_phrase){"distribution, with either median and sigma or mean and sd"};
-        if (distribution == &pcs_where && isdigit((unsigned char)*child->key->text))
+        if (is_lognormal && (pcs_delay_has_parameter(&pcs_lognormal, name) ||
+                             pcs_delay_has_parameter(&pcs_lognormal_by_moments, name)))
+            return pcs_error_at(error, child->key->place, "%s.%s conflicts with %s; expected %s",
+                                path, name, parameter[!pcs_node_at(node, parameter->name)].name,
+                                forms);
+        if (is_lognormal)
+            pcs_phrase_add(&known, ", with %s", forms);
+        for (; !is_lognormal && parameter->name; parameter++)
+            pcs_phrase_list(&known, parameter->name, false);
+        if (distribution == &pcs_where && isdigit((unsigned char)*name))
             return pcs_error_at(error, child->key->place,
                                 "%s: a comma inside { } ends a value; expected a selection with "
                                 "commas in quotes or brackets, such as \"0-7,12\" or [0-7, 12]",
                                 path);
         return pcs_error_at(error, child->key->place,
                             "%s: unknown key %s for the distribution %s; expected %s", path,
-                            pcs_quote(child->key->text).text, distribution->name, known.text);
+                            pcs_quote(name).text, distribution->name, known.text);
     }
     return 0;
 }

@@ -20,8 +20,11 @@
 int pcs_delay_spec_read(const char *path, const struct pcs_node *node, struct pcs_data_cache *cache,
                         struct pcs_delay_spec *spec, struct pcs_error *error);
 
-/** @return the distribution that a mapping names, in the first of its forms of which the mapping
- * has a parameter; NULL if there is none of that name */
+/** @param distribution  NULL stands for any */
+bool pcs_delay_has_parameter(const struct pcs_distribution *distribution, const char *name);
+
+/** @return the distribution that a mapping names, in the form of which the mapping has the most
+ * parameters; NULL if there is none of that name */
 const struct pcs_distribution *pcs_delay_spec_distribution(const struct pcs_node *model);
 
 /**

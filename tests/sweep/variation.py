@@ -3,7 +3,7 @@ import os
 import unittest
 from pathlib import Path
 
-from commands import Case, lognormal, read
+from commands import SOURCE, Case, lognormal, read
 
 JOB = {"format": 2, "ranks": 4, "steps": 8, "collective": {"kind": "solo", "bytes": "1KiB"},
        "workload": {"compute": lognormal("1ms", 0.4)}}
@@ -31,9 +31,22 @@ class Variation(Case):
             self.pcollsim("sweep", file, "-o", f"b{number}")
             self.assertEqual(table(f"a{number}"), table(f"b{number}"))
 
-    def test_a_shipped_sweep_wins_over_a_scenario(self):
-        self.assertEqual(self.pcollsim("sweep", "microbench", "--repeat=3", "--list"),
-                         self.pcollsim("sweep", "microbench", "--list"))
+    def test_the_options_select_the_scenario_if_a_sweep_has_its_name(self):
+        def listed(*arguments):
+            return self.pcollsim("sweep", *arguments, "--list")
+
+        for sweep in SOURCE.glob("workloads/sweeps/*.yaml"):
+            scenario = SOURCE / "workloads/scenarios" / sweep.name
+            if scenario.exists():
+                self.assertEqual(listed(sweep.stem), listed(sweep))
+                for option in "--repeat=3", "--vary=ranks=2,4":
+                    self.assertEqual(listed(sweep.stem, option), listed(scenario, option))
+        self.assertEqual(listed("first", "--repeat=2"),
+                         listed(SOURCE / "workloads/sweeps/first.yaml", "--repeat=2"))
+
+    def test_a_folder_of_that_name_can_be_extended(self):
+        self.pcollsim("sweep", "job.yaml", *OPTIONS, "-o", "microbench")
+        self.assertIn("12 runs, 4 to do", self.told("sweep", "microbench", "--repeat=3"))
 
     def test_the_options_replace_or_extend_a_folder_for_good(self):
         self.pcollsim("sweep", "job.yaml", *OPTIONS, "-o", "a")

@@ -45,10 +45,11 @@ static bool is_shipped(const char *folder, const char *name)
     return is_there;
 }
 
-/** A file may still turn out to be a sweep file. */
+/** With --vary or --repeat, a shipped scenario precedes the shipped sweep of its name. A file may
+ *  still turn out to be a sweep file. */
 static bool means_scenario(const char *operand, bool is_directory, bool may_be_shipped)
 {
-    if (is_shipped(PCS_SWEEPS, operand))
+    if (is_shipped(PCS_SWEEPS, operand) && !is_shipped(PCS_SCENARIOS, operand))
         return false;
     return !is_directory || (may_be_shipped && is_shipped(PCS_SCENARIOS, operand)) ||
            (pcs_path_has(operand, PCS_SCENARIO_YAML) && !pcs_path_has(operand, PCS_SWEEP_YAML));

@@ -151,6 +151,20 @@ class Sweep(Case):
             rows = read(sweep.path / "results.csv")
             self.assertEqual([(row["name"], row["steps"]) for row in rows], [(name, "4")] * runs)
 
+    def test_a_name_of_a_scenario_and_a_sweep_means_the_same_as_for_the_command(self):
+        small = {"steps": 2, "ranks": 2}
+        for path in SOURCE.glob("workloads/sweeps/*.yaml"):
+            if not (SOURCE / "workloads/scenarios" / path.name).exists():
+                continue
+            for options, words in (({}, []), ({"repeat": 1}, ["--repeat=1"]),
+                                   ({"repeat": 2}, ["--repeat=2"]),
+                                   ({"vary": {"barrier": [True]}}, ["--vary=barrier=true"])):
+                sweep = pcollsim.sweep(path.stem, set=small, **options)
+                listed = self.pcollsim("sweep", path.stem, "--set=steps=2", "--set=ranks=2",
+                                       "--list", *words)
+                self.assertEqual([row["run_id"] for row in read(sweep.path / "results.csv")],
+                                 [line.split()[0] for line in listed.splitlines()])
+
     def test_a_shipped_name_that_hides_a_folder_gives_a_warning(self):
         pcollsim.run("microbench", set={"steps": 2}, output="microbench")
         for function, options in (pcollsim.run, {}), (pcollsim.sweep, {"repeat": 2}):

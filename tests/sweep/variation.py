@@ -48,6 +48,20 @@ class Variation(Case):
         self.pcollsim("sweep", "job.yaml", *OPTIONS, "-o", "microbench")
         self.assertIn("12 runs, 4 to do", self.told("sweep", "microbench", "--repeat=3"))
 
+    def test_ranges(self):
+        vary = {"ranks": {"from": 2, "to": 5, "factor": 2},
+                "workload.compute.median": {"step": "1ms", "from": "1ms", "to": "3ms"}}
+        self.pcollsim("sweep", self.file(vary=vary), "-o", "file")
+        self.pcollsim("sweep", "job.yaml", "--vary=ranks={from: 2, to: 5, factor: 2}", "-o", "a")
+        self.assertIn("6 runs", self.told(
+            "sweep", "a", "--vary=workload.compute.median={step: 1ms, from: 1ms, to: 3ms}"))
+        self.assertIn("6 runs, 0 to do", self.told("sweep", "a"))
+        self.assertEqual(table("a"), table("file"))
+
+    def test_a_single_delay_model_is_no_range(self):
+        option = "--vary=workload.delay={distribution: linear-skew, step: 1ms}"
+        self.assertEqual(len(self.pcollsim("sweep", "job.yaml", option, "--list").splitlines()), 1)
+
     def test_the_options_replace_or_extend_a_folder_for_good(self):
         self.pcollsim("sweep", "job.yaml", *OPTIONS, "-o", "a")
         self.assertIn("12 runs, 4 to do", self.told("sweep", "a", "--repeat=3"))
@@ -92,6 +106,8 @@ class Variation(Case):
         for options, cause in ((["--vary=ranks"], 'no "="'), (["--vary=ranks="], "no value"),
                                (["--vary=rank=2"], 'unknown key "rank"'),
                                (["--vary=ranks=2,x"], '"x": not a number'),
+                               (["--vary=ranks={from: 2, to: 4}"], "{from, to, step}"),
+                               (["--vary=ranks={from: 4, to: 2, step: 1}"], "ascending"),
                                (["--vary=ranks=2", "--vary=ranks=4"], "ranks is given twice"),
                                (["--vary=ranks=2", "--set=ranks=4"], "varies ranks"),
                                (["--vary=steps=8"], "steps stands under zip"),

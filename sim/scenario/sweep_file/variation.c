@@ -40,6 +40,10 @@ static int add_axis(const struct pcs_variation *variation, int i, struct pcs_doc
 
     if (!values)
         return -1;
+    /* No key has a mapping with `from` or `to` as its value, so this one is a range. */
+    if (!values->children->next &&
+        (pcs_node_at(values->children, "from") || pcs_node_at(values->children, "to")))
+        values = values->children;
     for (int k = 0; k < i; k++) {
         if (strncmp(variation->vary[k], variation->vary[i], strlen(key.text) + 1) == 0)
             return pcs_error_at(error, values->place,

@@ -165,6 +165,12 @@ class Sweep(Case):
                 self.assertEqual([row["run_id"] for row in read(sweep.path / "results.csv")],
                                  [line.split()[0] for line in listed.splitlines()])
 
+    def test_a_range_for_a_scenario_and_for_a_folder(self):
+        for operand, last, ranks in (JOB, 8, ["4", "8"]), ("out", 16, ["4", "8", "16"]):
+            pcollsim.sweep(operand, vary={"ranks": {"from": 4, "to": last, "factor": 2}},
+                           output="out")
+            self.assertEqual([row["ranks"] for row in read("out/results.csv")], ranks)
+
     def test_a_shipped_name_that_hides_a_folder_gives_a_warning(self):
         pcollsim.run("microbench", set={"steps": 2}, output="microbench")
         for function, options in (pcollsim.run, {}), (pcollsim.sweep, {"repeat": 2}):

@@ -1,9 +1,10 @@
 """The columns step_time_s, goodput, active_min and network of summary.csv and results.csv."""
 import shutil
+import subprocess
 import unittest
 from pathlib import Path
 
-from commands import Case, lognormal, read
+from commands import SOURCE, Case, lognormal, read
 from edited_results import rewrite
 
 JOB = {"ranks": 8, "steps": 12, "warmup": 2, "collective": {"kind": "majority", "bytes": "1KiB"},
@@ -51,6 +52,39 @@ class Columns(Case):
                                ({"preset": "./mine.yaml"}, "mine.yaml"),
                                ({"preset": "./mine.yaml", "model": "fat-tree"}, "fat-tree")):
             self.assertEqual(self.run_job(platform=platform)["network"], name)
+
+    def test_a_repetition_keeps_the_network(self):
+        names = [path.stem for path in SOURCE.glob("platforms/specs/*.yaml")]
+        platforms = [{"preset": name} for name in names + ['./=a,"b".yaml']]
+        for platform in *platforms, {"preset": './=a,"b".yaml', "model": "fat-tree"}:
+            spec = Path(self.write_text('=a,"b".yaml', "model: flat\n"))
+            self.run_job(platform=platform)
+            spec.unlink()
+            expected = Path("run/summary.csv").read_text()
+            for source, target in ("run", "second"), ("second", "third"):
+                self.pcollsim("run", source, "-o", target, "--force")
+                self.assertEqual(Path(target, "summary.csv").read_text(), expected)
+
+    def test_another_network_does_not_inherit_the_name(self):
+        self.run_job(platform="edr-fat-tree")
+        self.pcollsim("run", "run", "--platform=flat", "-o", "overridden")
+        self.assertEqual(read("overridden/summary.csv")[0]["network"], "flat")
+        self.pcollsim("sweep", "job.yaml", "--repeat=1", "--dry-run", "-o", "dry")
+        for path in Path("run/scenario.yaml"), *Path("dry/scenarios").iterdir():
+            path.write_text(path.read_text().replace("links: edr", "links: hdr"))
+            self.pcollsim("run", path, "-o", "edited", "--force")
+            self.assertEqual(read("edited/summary.csv")[0]["network"], "fat-tree")
+
+    def test_the_commands_of_a_dry_run_keep_the_network(self):
+        Path("my cluster.yaml").write_text("model: flat\n")
+        vary = {"platform": ["a100-hdr", "cray-xc", "fat-tree", "./my cluster.yaml"]}
+        self.sweep(JOB, vary, "--keep-runs")
+        subprocess.run(["sh", "-ec", self.sweep(JOB, vary, "--dry-run", "-o", "dry")], check=True,
+                       capture_output=True)
+        self.pcollsim("sweep", "dry", "--collect")
+        summaries = [path.relative_to("sweep") for path in Path("sweep").glob("runs/*/summary.csv")]
+        for name in "results.csv", *summaries:
+            self.assertEqual(Path("dry", name).read_text(), Path("sweep", name).read_text())
 
     def test_the_name_of_a_file_stays_text(self):
         name = '=a,"b";c.yaml'

@@ -118,7 +118,7 @@ class StoredOverrides(Case):
     def test_repetitions_pass_on_what_is_known(self):
         self.store({})
         self.run_id("new/scenario.yaml", out="again")
-        self.assertEqual(read("again/summary.csv")[0]["network"], "fat-tree")
+        self.assertEqual(read("again/summary.csv")[0]["network"], "edr-fat-tree")
         self.assertEqual(self.listed("again/scenario.yaml"), self.listed("job.yaml"))
         self.run_id("again/scenario.yaml", "ranks=4", out="third")
         self.assert_follows("third/scenario.yaml", more=["ranks=4"])

@@ -1,12 +1,14 @@
 """An override of an older run changes only what it names, although defaults have been corrected."""
+import hashlib
 import os
+import re
 import shutil
 import unittest
 from pathlib import Path
 
 from commands import SOURCE, Case, read
 
-RUNS = "full-node", "trained", "oktopk", "servers", "shifted"
+RUNS = "full-node", "trained", "oktopk", "servers", "shifted", "topka-on-gpus"
 
 
 class FormerDefaults(Case):
@@ -84,6 +86,31 @@ class FormerDefaults(Case):
                           self.pcollsim("sweep", "../sweep-rules", "--scenario", ids[kind]))
         self.assertIn(" 0 to do", self.told("sweep", "../sweep-rules"))
         self.assertIn(" 2 to do", self.told("sweep", "../sweep-rules", "--set=format=2"))
+
+    def store_without_round(self, kind):
+        """Writes a result as 1.1.0 did if costs.round was 0. Returns whether the kind takes it."""
+        more = {"quorum": {"arrivals": 2}, "hierarchical-sgd": {"levels": "1x2/2xall"}}
+        self.pcollsim("run", self.write("job.yaml", {
+            "ranks": 4, "steps": 1000, "costs": {"preset": "gpu"},
+            "collective": {"kind": kind, "bytes": "4KB", **more.get(kind, {})}}),
+            "--dry-run", "-o", kind)
+        file = Path(kind, "scenario.yaml")
+        text, removed_n = re.subn(r"  round: .*\n", "", file.read_text().partition("\n")[2])
+        file.write_text(text)
+        run_id = hashlib.sha256(text.encode()).hexdigest()[:16]
+        self.write_text(f"{kind}/manifest.yaml", f"run_id: '{run_id}'\nprogram: '1.1.0'\n"
+                                                 "simgrid: '3.32'\nmachine: built-in\n")
+        return removed_n > 0
+
+    def test_an_omitted_zero_is_restored_only_where_it_applies(self):
+        os.chdir("..")
+        kinds = re.search(r"allowed: (.*)", self.pcollsim("info", "collective.kind"))[1]
+        for kind in set(re.split(", | or ", kinds)) - {"parameter-server"}:  # It came later.
+            with self.subTest(kind):
+                applies = self.store_without_round(kind)
+                self.pcollsim("run", kind, "--dry-run", "-o", f"{kind}-again")
+                self.assertEqual("  round: 0s\n" in Path(f"{kind}-again/scenario.yaml").read_text(),
+                                 applies)
 
     def test_an_upgraded_sweep_resumes_without_a_note_on_its_format(self):
         self.pcollsim("sweep", "../sweep-defaults", "--set=format=2")

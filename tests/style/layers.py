@@ -23,7 +23,7 @@ USES = {
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
     "platforms/simgrid": ["platforms"],
-    "sim/migrate": ["platforms/simgrid", "sim/base/version"],
+    "sim/migrate": ["platforms/simgrid", "sim/base/version", "sim/kinds"],
     "analysis": ["sim/kinds/rules", "sim/migrate", "workloads/import"],
     "analysis/report/view": ["analysis"],
     "analysis/map": ["analysis/report/view"],

@@ -24,6 +24,7 @@ static const struct {
     {"collective.group", NULL, FORMAT_1},    /* It ignored the nodes. */
     {"collective.outer", NULL, FORMAT_1},    /* Its momentum was 0, also for diloco. */
     {"copies", NULL, FORMAT_1},              /* Those of a trace were shifted. */
+    {PCS_FORMER_RIVALS, NULL, FORMAT_1},
     {PCS_FORMER_MEANINGS, NULL, FORMAT_1},
 };
 
@@ -49,6 +50,13 @@ unsigned pcs_former_default_of(const char *path)
             return 1U << i;
     }
     return 0;
+}
+
+const char *pcs_former_rival(const char *path)
+{
+    if (strcmp(path, "collective.layers") == 0)
+        return "collective.bucket_bytes";
+    return strcmp(path, "collective.bucket_bytes") == 0 ? "collective.layers" : nullptr;
 }
 
 bool pcs_was_any_positive_number(const char *path)

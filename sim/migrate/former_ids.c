@@ -24,13 +24,6 @@ const struct pcs_former_ids pcs_former_ids[] = {
     {},
 };
 
-const char *pcs_formerly_replaced(const char *path)
-{
-    if (strcmp(path, "collective.layers") == 0)
-        return "collective.bucket_bytes";
-    return strcmp(path, "collective.bucket_bytes") == 0 ? "collective.layers" : NULL;
-}
-
 static const char *value_after(const char *key, const char *line)
 {
     return strncmp(line, key, strlen(key)) == 0 ? line + strlen(key) : NULL;

@@ -21,9 +21,6 @@ static inline bool pcs_former_ids_are_before_2(const struct pcs_former_ids *ids)
     return ids && ids->model == 0;
 }
 
-/** @return the key that overriding @p path removed before 2.0.0 but keeps today, or NULL */
-const char *pcs_formerly_replaced(const char *path);
-
 /** @param text  today's canonical form, which is changed
  *  @return that of these releases, to free() */
 char *pcs_former_canonical_form(const struct pcs_former_ids *ids, char *text);

@@ -23,6 +23,7 @@ static enum pcs_status make_plan(struct pcs_former_plan *former, const struct pc
     former->sweep = *sweep;
     former->sweep.former_ids = ids;
     former->sweep.policy_file = NULL; /* The runs have the digest that they were stored with. */
+    former->sweep.former_defaults &= ~pcs_former_default_of(PCS_FORMER_RIVALS);
     if (pcs_former_ids_are_before_2(ids)) {
         former->sweep.former_defaults = PCS_ALL_FORMER_DEFAULTS;
         if (pcs_migrate_state_format(&former->document, &former->sweep.base.file, ids->format,

@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 from commands import SOURCE, Case, read
+from edited_results import edit
 
 RUNS = "full-node", "trained", "oktopk", "servers", "shifted", "topka-on-gpus"
 
@@ -85,7 +86,23 @@ class FormerDefaults(Case):
             self.assertIn(f"  {line}\n",
                           self.pcollsim("sweep", "../sweep-rules", "--scenario", ids[kind]))
         self.assertIn(" 0 to do", self.told("sweep", "../sweep-rules"))
-        self.assertIn(" 2 to do", self.told("sweep", "../sweep-rules", "--set=format=2"))
+        self.assertIn(" 3 to do", self.told("sweep", "../sweep-rules", "--set=format=2"))
+
+    def assert_resumes_with_same_messages(self, sweep, *options):
+        stored = read(f"{sweep}/results.csv")
+        self.pcollsim("sweep", sweep, *options)
+        self.assertEqual(*([row["messages"] for row in rows]
+                           for rows in (read(f"{sweep}/results.csv"), stored)))
+
+    def test_a_stored_sweep_keeps_its_buckets(self):
+        for sweep in "../sweep-buckets", "../sweep-layers", "../sweep-rivals":
+            with self.subTest(sweep):
+                self.assert_resumes_with_same_messages(sweep)
+
+    def test_layers_stay_in_a_stored_sweep_if_only_they_give_the_size(self):
+        edit("../sweep-layers/sweep.yaml", ", bucket_bytes: 25MiB", "")
+        self.assert_resumes_with_same_messages("../sweep-layers",
+                                               "--set=collective.bucket_bytes=25MiB")
 
     def store_without_round(self, kind):
         """Writes a result as 1.1.0 did if costs.round was 0. Returns whether the kind takes it."""

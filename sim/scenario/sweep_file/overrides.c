@@ -89,21 +89,6 @@ bool pcs_override_states(const struct pcs_override *outer, const char *path)
     return false;
 }
 
-/** @return 1 if a section states a key or its preset supplies it, 0 if not, or -1 with @p error */
-static int decides(struct pcs_document *document, const struct pcs_override *outer,
-                   const char *path, struct pcs_error *error)
-{
-    const struct pcs_node *preset = pcs_node_below(outer->expanded, "preset");
-    const struct pcs_key *key = pcs_key_find(path);
-
-    if (pcs_override_states(outer, path))
-        return 1;
-    if (!preset || strcmp(outer->path, "platform") != 0)
-        return preset && key && key->derived && strcmp(key->derived, PCS_AS_THE_PRESET) == 0;
-    const struct pcs_node *spec = pcs_cluster_read(document, preset, error);
-    return spec ? pcs_node_below(spec, path + strlen("platform.")) != NULL : -1;
-}
-
 /* ---- applying -------------------------------------------------------------------------------- */
 
 struct tree {
@@ -113,14 +98,46 @@ struct tree {
     struct pcs_error *error;
 };
 
+/** @return 1 if a section states a key or its preset supplies it, 0 if not, or -1 with an error */
+static int decides(const struct tree *tree, const struct pcs_override *outer,
+                   const struct pcs_override *inner)
+{
+    const char *path = inner->path, *rival = inner->former_rival;
+    const struct pcs_node *preset = pcs_node_below(outer->expanded, "preset");
+    const struct pcs_key *key = pcs_key_find(path);
+
+    if (pcs_override_states(outer, path) || (rival && pcs_node_at(tree->root, rival)))
+        return 1;
+    if (!preset || strcmp(outer->path, "platform") != 0)
+        return preset && key && key->derived && strcmp(key->derived, PCS_AS_THE_PRESET) == 0;
+    const struct pcs_node *spec = pcs_cluster_read(tree->document, preset, tree->error);
+    return spec ? pcs_node_below(spec, path + strlen("platform.")) != NULL : -1;
+}
+
 static bool erases(const struct pcs_override *later, const struct pcs_override *earlier)
 {
     return strcmp(later->path, earlier->path) == 0 ||
            pcs_setting_removes(later->path, later->value, earlier->path);
 }
 
+/* Layers stay if nothing else can give the size, because release 1 stored no such sweep. */
+static bool removes_rival(const struct pcs_node *root, const struct pcs_override *one)
+{
+    if (!one->former_rival || pcs_node_at(root, one->path) ||
+        pcs_key_is_off(pcs_key_find(one->path), one->value))
+        return false;
+    for (const struct pcs_override *later = one->next; later; later = later->next) {
+        if (pcs_path_is_within(one->former_rival, later->path))
+            return true;
+    }
+    return !pcs_node_at(root, "collective.layers") || pcs_node_at(root, "collective.bytes") ||
+           pcs_node_at(root, "collective.elements") || pcs_node_at(root, "train.model");
+}
+
 static int put(const struct tree *tree, struct pcs_override *override)
 {
+    if (removes_rival(tree->root, override))
+        pcs_node_remove(tree->root, override->former_rival);
     if (pcs_scenario_override(tree->document, tree->root, override->path, override->value,
                               tree->error) < 0)
         return -1;
@@ -139,9 +156,8 @@ static int settle(const struct tree *tree, const struct pcs_override *later)
             continue;
         const bool is_inside = pcs_path_below(earlier->path, later->path);
         const bool is_axis = earlier->source == PCS_FROM_AXIS;
-        const int is_erased = is_inside && !is_axis
-                                  ? decides(tree->document, later, earlier->path, tree->error)
-                                  : erases(later, earlier);
+        const int is_erased =
+            is_inside && !is_axis ? decides(tree, later, earlier) : erases(later, earlier);
         if (is_erased < 0)
             return -1;
         earlier->erased_by = is_erased ? later : NULL;

@@ -15,10 +15,11 @@ struct pcs_override {
     const char *path; /**< "of[1]" is spelled "of.1" */
     const struct pcs_node *value;
     enum pcs_override_source source;
-    int axis;         /**< its number in the sweep, if it is one */
-    bool is_of_kind;  /**< it is an axis that gives the kind, or is zipped with one */
-    bool is_left_out; /**< it does not apply, so it is skipped */
-    bool is_given_up; /**< it is skipped because the section around it cannot have it */
+    int axis;                 /**< its number in the sweep, if it is one */
+    bool is_of_kind;          /**< it is an axis that gives the kind, or is zipped with one */
+    bool is_left_out;         /**< it does not apply, so it is skipped */
+    bool is_given_up;         /**< it is skipped because the section around it cannot have it */
+    const char *former_rival; /**< that it removes in a sweep of release 1; or NULL */
     struct pcs_override *next;
 
     /* pcs_overrides_apply() sets the rest. */

@@ -15,6 +15,7 @@ struct pcs_base {
     const struct pcs_node *as_read;
     const struct pcs_node *file;   /**< the same after its migration */
     enum pcs_tree_origin origin;   /**< of the file */
+    bool is_unedited;              /**< it is the file that a result has stored */
     const struct pcs_node *stated; /**< restored from the record in its manifest; or NULL */
     const char *record;            /**< or NULL */
     unsigned former_defaults; /**< that `stated` or the lean trees need to give the file's values */

@@ -9,8 +9,9 @@
 #include "sim/sweep/plan.h"
 
 /** @param is_collected  only the finished runs of the file @p path are asked for
+ *  @param is_unedited   is set to whether that file is as a sweep has stored it
  *  @return the former defaults that it keeps if a sweep has stored it. Blocks. */
-unsigned pcs_stored_sweep_former_defaults(const char *path, bool is_collected);
+unsigned pcs_stored_sweep_former_defaults(const char *path, bool is_collected, bool *is_unedited);
 
 /** @return whether the folder has another sweep.yaml than the planned sweep would store. Blocks. */
 bool pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder);

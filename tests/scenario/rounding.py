@@ -1,10 +1,11 @@
-"""Values that the simulation cannot represent are refused, but their stored results still open."""
+"""Values that the simulation cannot represent are refused, but stored runs can be repeated."""
 import re
 import shutil
 import subprocess
 import unittest
 
 from commands import PCOLLSIM, SOURCE, Case, read
+from edited_results import edit
 
 SELECTING = [f"kind: {kind}" for kind in ("topka", "topkdsa", "gtopk", "gaussiank", "oktopk")] + [
     "kind: solo, sparse: topka, late: replace"]
@@ -68,15 +69,28 @@ class StoredByRelease2(Case):
         super().setUp()
         shutil.copytree(SOURCE / "tests/scenario/rounding", ".", dirs_exist_ok=True)
 
-    def test_a_result_reports_its_figures_and_runs_again_once_it_is_corrected(self):
+    def test_a_result_reports_its_figures_and_is_repeated(self):
         [stored] = read("result/summary.csv")
         self.assert_near(self.value("sim_time_s", "topka", "result"), float(stored["sim_time_s"]))
+        self.pcollsim("run", "result", "-o", "first")
+        self.pcollsim("run", "first", "--machine=smpi", "-o", "second")
+        self.pcollsim("sweep", "result", "--repeat=2", "-o", "seeds")
+        self.assertIn(" 0 to do", self.told("sweep", "seeds"))
+        for table in "first/summary.csv", "second/summary.csv", "seeds/results.csv":
+            self.assert_near(read(table)[0]["sim_time_s"], float(stored["sim_time_s"]), 0.01)
+
+    def test_a_changed_result_is_a_new_scenario(self):
         again = "run", "result/scenario.yaml", "-o", "again"
-        self.assertIn("gradients.freedom", self.refused(*again))
+        self.assertIn("gradients.freedom", self.refused(*again, "--set=steps=3"))
         self.assertIn("platform.scale", self.refused(*again, "--set=gradients.freedom=3"))
         self.pcollsim(*again, "--set=gradients.freedom=3", "--set=platform.scale=4")
+        self.assertIn("gradients.freedom",
+                      self.refused("sweep", "result", "--vary=steps=2,3", "-o", "steps"))
+        edit("result/scenario.yaml", "steps: 2", "steps: 3")
+        for file in "result", shutil.copy("result/scenario.yaml", "."):
+            self.assertIn("gradients.freedom", self.refused("run", file, "-o", "edited"))
 
-    def test_a_sweep_is_collected_and_shown_but_not_resumed(self):
+    def test_a_sweep_is_collected_shown_and_resumed(self):
         stored = read("sweep/results.csv")
         shutil.move("sweep/results.csv", "stored.csv")
         self.pcollsim("sweep", "sweep", "--collect")
@@ -84,7 +98,15 @@ class StoredByRelease2(Case):
         self.pcollsim("sweep", "sweep", "--list")
         self.assertIn("scale: 256",
                       self.pcollsim("sweep", "sweep", "--scenario", stored[-1]["run_id"]))
-        self.assertIn("gradients.freedom", self.refused("sweep", "sweep", "--repeat=2"))
+        for options in [], ["--repeat=2"], []:
+            self.pcollsim("sweep", "sweep", *options)
+        self.assertEqual(len(read("sweep/results.csv")), 4)
+
+    def test_a_changed_sweep_is_a_new_one(self):
+        for option in "--set=steps=3", "--vary=steps=2,3":
+            self.assertIn("gradients.freedom", self.refused("sweep", "sweep", option))
+        edit("sweep/sweep.yaml", "steps: 2", "steps: 3")
+        self.assertIn("gradients.freedom", self.refused("sweep", "sweep"))
 
 
 unittest.main()

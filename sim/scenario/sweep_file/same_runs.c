@@ -99,6 +99,7 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
     const struct pcs_source file = {.name = path, .has_places = true};
     struct pcs_sweep copy = {.repeat = 1,
                              .cache = sweep->cache,
+                             .is_as_stored = true,
                              .former_defaults = pcs_former_defaults_of_stored_sweep(
                                  pcs_sweep_has_former_meanings(sweep))};
     struct pcs_dictionary seen = {};

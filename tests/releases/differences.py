@@ -10,12 +10,17 @@ Run ids count only in which runs share one, and the version and the model's numb
 Scenarios and studies state their format, so that a changed default cannot hide a regression. The
 cases named "defaults" state none, and list only the keys that the programs fill in differently.
 
+NEW also opens each result and sweep that OLD has stored. It must report their figures, collect the
+same table, and repeat them. Entries that start with "stored" are failures of this, and are always
+faults. The cases named "sweep" serve only this check. They set and vary several keys at once.
+
 Each entry lists differences, a command that repeats them, and a case for each kind, swept key or
-form of log that has them. A repeated case keeps each program's commands and messages in
-old/transcript.txt and new/transcript.txt. The exit code is 1 if there is any difference.
+form of log that has them. A repeated case keeps its commands and messages in the transcript.txt of
+old, new and stored. The exit code is 1 if there is any difference.
 """
 import argparse
 import collections
+import contextlib
 import csv
 import io
 import itertools
@@ -35,7 +40,7 @@ from typing import NamedTuple
 
 TESTS = Path(__file__).resolve().parents[1]
 # By default, each kind has six scenarios and two defaults, and each axis at least two studies.
-CASES_N = {"scenario": 138, "defaults": 46, "study": 500, "log": 1500}
+CASES_N = {"scenario": 138, "defaults": 46, "study": 500, "sweep": 230, "log": 1500}
 SEED_STRIDE = 1000000  # The number of a case also tells its seed.
 TIMEOUT_S = 600
 
@@ -73,6 +78,7 @@ import job_labels  # noqa: E402
 import product  # noqa: E402
 import random_forms  # noqa: E402
 import rows  # noqa: E402
+from commands import read  # noqa: E402
 from importing import make_job, own_times, read_trace, write  # noqa: E402
 from tally import open_subject  # noqa: E402
 from triples import draw_triple, join  # noqa: E402
@@ -166,6 +172,12 @@ def draw_values(subject, cells, draw):
     return [dict(zip(values, point)) for point in dict.fromkeys(zip(*values.values()))]
 
 
+def zip_of(points):
+    return "zip:\n" + "".join(
+        "  - {" + ", ".join(f"{key}: [{', '.join(point[key] for point in axis)}]"
+                            for key in axis[0]) + "}\n" for axis in points)
+
+
 def draw_study(number, draw):
     """The same settings as a sweep, and as a loop that writes result folders."""
     first = AXES[number % len(AXES)]
@@ -183,9 +195,7 @@ def draw_study(number, draw):
     points.append([{"collective.kind": name} for name in ("sync", kind.name)])
     if draw.random() < 0.2:
         points.append([{"seed": "1"}, {"seed": "2"}])
-    write("sweep.yaml", "scenario: job.yaml\nzip:\n" + "".join(
-        "  - {" + ", ".join(f"{key}: [{', '.join(point[key] for point in axis)}]"
-                            for key in axis[0]) + "}\n" for axis in points))
+    write("sweep.yaml", "scenario: job.yaml\n" + zip_of(points))
     commands = [("sweep", ["sweep", "sweep.yaml", "-j1", "-o", "sweep"])]
     for i, setting in enumerate(itertools.product(*points)):
         sets = [f"--set={key}={value}" for point in setting for key, value in point.items()]
@@ -197,6 +207,52 @@ def draw_study(number, draw):
         for options in (["--format", "wide", "-o", f"{folder}-wide.csv"],
                         ["--format", "csv", "-o", f"{folder}-long.csv", "--plots",
                          f"{folder}-plots"])])
+
+
+# These keys replace one another, by rules that have changed between releases.
+BUCKET_VALUES = {"collective.layers": ["layers.csv", "tensors.csv"],
+                 "collective.bucket_bytes": ["4KB", "12KB", "none"],
+                 "collective.buckets": ["2", "4"]}
+
+
+def write_sweep(subject, draw):
+    """States, sets or varies each of several keys. Returns the options of the command."""
+    cells = draw_triple(subject, draw, ROWS)
+    job = join(subject, cells)
+    values = {cell.key: [point[cell.key] for point in draw_values(subject, [cell], draw)[:2]]
+              for cell in cells}
+    values.update({key: draw.sample(choices, 2) for key, choices in BUCKET_VALUES.items()
+                   if subject.allows(job, key) and draw.random() < 0.7})
+    for _ in range(10):
+        stated, settings, options = dict(job), [], []
+        points = [[{"collective.kind": name} for name in dict.fromkeys(
+            [subject.kind.name, draw.choice([subject.kind.name, "sync"])])]]
+        for key in draw.sample(sorted(values), len(values)):
+            if key in BUCKET_VALUES and draw.random() < 0.5:
+                stated[key] = values[key][-1]
+            place = draw.choice(["scenario", "set", "option", "axis", "axis"])
+            if place == "set":
+                settings.append(f"{key}: {values[key][0]}")
+            elif place == "option":
+                options.append(f"--set={key}={values[key][0]}")
+            elif place == "axis" and len(points) < 4:
+                points.append([{key: value} for value in values[key]])
+        if "collective.layers" in stated:
+            stated.pop("collective.bytes", None)
+        write_job(subject, stated, draw.choice(["", draw_format(draw)]))
+        write("sweep.yaml", f"scenario: job.yaml\nset: {{{', '.join(settings)}}}\n{zip_of(points)}")
+        if product.call("sweep", "sweep.yaml", *options, "--list").returncode == 0:
+            break
+    return options
+
+
+def draw_sweep(number, draw):
+    kind = KINDS[number % len(KINDS)]
+    presets = [one for one in PRESETS
+               if one.is_typical and (kind.name, one.model.name) != ("mpi", "gpus")]
+    with open_subject(CATALOGUE, kind, draw.choice(presets)) as subject:
+        options = write_sweep(subject, draw)
+    return Case(kind.name, [("sweep", ["sweep", "sweep.yaml", *options, "-j1", "-o", "sweep"])])
 
 
 # ---- logs ---------------------------------------------------------------------------------------
@@ -414,30 +470,116 @@ def compare_outcomes(commands, olds, news):
             yield f"{label} {'gains' if new_mark else 'loses'} \"{MARKS[label]}\""
 
 
+# ---- stored data --------------------------------------------------------------------------------
+
+SETTINGS = ("name", "seed", "ranks", "kind", "bytes", "steps")
+
+
+def attempt(label, *words):
+    """Yields the failure of a command of the new program. Returns whether it has succeeded."""
+    code, _ = execute(ARGUMENTS.new, label, words)
+    if code != 0:
+        yield f"{label} exits with {code}"
+    return code == 0
+
+
+def compare_runs(label, stored, table, columns):
+    """Later releases store a varied value without the quotes that it had in YAML."""
+    found = read(table)
+    if len(found) != len(stored):
+        yield f"{label} changes the number of runs"
+        return
+    yield from (f"{label} changes {name_cell(name, '')}" for a, b in zip(stored, found)
+                for name in columns if a[name].replace('"', "") != b.get(name, "").replace('"', ""))
+
+
+def check_report(label, folder, stored):
+    if not (yield from attempt(label, "report", folder, "--format", "csv", "-o", "figures.csv")):
+        return
+    runs = {row["run_id"]: row for row in stored}
+    figures = [row for row in read("figures.csv") if row["run_id"]]
+    if {row["run_id"] for row in figures} != runs.keys():
+        yield f"{label} changes the runs"
+        return
+    for row in figures:
+        cell = runs[row["run_id"]].get(row["metric"])
+        if cell and float(cell) != float(row["value"] or "nan"):
+            yield f"{label} changes {row['metric']}"
+
+
+def check_result(folder):
+    stored = read(f"{folder}/summary.csv")
+    yield from check_report("report of a result", folder, stored)
+    for label, table, words in [
+            ("run of a result", "summary", ["run"]),
+            ("run of a result with --set", "summary", ["run", f"--set=seed={stored[0]['seed']}"]),
+            ("sweep of a result", "results", ["sweep", "--repeat=1"])]:
+        shutil.rmtree("again", ignore_errors=True)
+        if (yield from attempt(label, *words, folder, "-o", "again")):
+            yield from compare_runs(label, stored, f"again/{table}.csv", SETTINGS)
+
+
+def check_sweep(folder, command):
+    """A folder that could not record its sweep needs the original command."""
+    table = Path(folder, "results.csv")
+    words = ["sweep", folder, "-j1"] if Path(folder, "sweep.yaml").exists() else command
+    stored = read(table)
+    yield from check_report("report of a sweep", folder, stored)
+    yield from attempt("sweep --scenario", *words, "--scenario", stored[-1]["run_id"])
+    table.unlink()
+    if (yield from attempt("sweep --collect", *words, "--collect")):
+        yield from compare_runs("sweep --collect", stored, table, stored[0])
+    if (yield from attempt("resumed sweep", *words)):
+        yield from compare_runs("resumed sweep", stored, table, SETTINGS)
+
+
+def check_stored(commands, outcomes):
+    """Opens what the old program has written. A loop's last run stands for all of them."""
+    for words in dict(command for command, (code, _) in zip(commands, outcomes)
+                      if code == 0).values():
+        if words[0] == "sweep":
+            yield from check_sweep(words[-1], words)
+        elif words[0] == "run" and "--dry-run" not in words:
+            yield from check_result(words[-1])
+
+
+# ---- cases --------------------------------------------------------------------------------------
+
+@contextlib.contextmanager
+def working_on(files, root, side):
+    """All programs run under one path, because a run id includes the paths of data files."""
+    os.chdir(shutil.copytree(files, root / "work/files"))
+    yield
+    os.chdir(root)
+    (root / "work").rename(side)
+
+
 def try_case(name, root):
     """Returns the topic, the differences, and how many commands the old program accepted."""
     family, _, number = name.partition("-")
     (root / "input").mkdir(parents=True)
     os.chdir(root / "input")
     draw = {"scenario": draw_scenario, "defaults": draw_defaults, "study": draw_study,
-            "log": draw_log}[family]
+            "sweep": draw_sweep, "log": draw_log}[family]
     case = draw(int(number), random.Random(name))
-    outcomes = []
-    for side, program in ("old", ARGUMENTS.old), ("new", ARGUMENTS.new):
-        # Both programs run under one path, because a run id includes the paths of data files.
-        os.chdir(shutil.copytree(root / "input", root / "work/files"))
-        outcomes.append([execute(program, *command) for command in case.commands])
-        os.chdir(root)
-        (root / "work").rename(side)
+    with working_on(root / "input", root, "old"):
+        olds = [execute(ARGUMENTS.old, *command) for command in case.commands]
+    with working_on(root / "old/files", root, "stored"):
+        faults = {f"stored: {text}" for text in check_stored(case.commands, olds)}
+    accepted_n = sum(code == 0 for code, _ in olds)
+    if family == "sweep":
+        return case.topic, faults, accepted_n
+    with working_on(root / "input", root, "new"):
+        news = [execute(ARGUMENTS.new, *command) for command in case.commands]
     folders = root / "old/files", root / "new/files"
-    codes = [[code for code, _ in side] for side in outcomes]
-    found = {*compare_outcomes(case.commands, *outcomes),
+    codes = [[code for code, _ in side] for side in (olds, news)]
+    found = {*compare_outcomes(case.commands, olds, news),
              *compare_folders(*folders, codes[0] == codes[1])}
     if case.truth:
         right = sum(weight * imports_rightly(folder, case.truth)
                     for weight, folder in zip((1, 2), folders))
         family += f", which {('neither', 'only OLD', 'only NEW', 'each')[right]} reads rightly"
-    return case.topic, {f"{family}: {text}" for text in found}, codes[0].count(0)
+    return case.topic, faults | {f"{family}: {text}" for text in found}, accepted_n
 
 
 def run_case(name):

@@ -1,5 +1,5 @@
 # differences.py is silent for programs with equal figures, and reports a planted difference in each
-# family.
+# family and in stored data.
 . "$PCS_SOURCE/tests/helpers/common.sh"
 
 program=$PCS_BUILD/pcollsim
@@ -33,7 +33,7 @@ chmod +x renamed
 differences 0 renamed
 is_empty out
 equal "$(values renamed.csv network_revision)" 90000
-says err '^cases: 6 of 6; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
+says err '^cases: 7 of 7; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
 
 cat > planted << END
 #!/bin/sh
@@ -46,6 +46,11 @@ case "\$*" in
     *'-o loop/0') sed -i 's/^data: .*/data: other/' loop/0/manifest.yaml ;;
     'report loop'*wide*) sed -i '1s/,goodput,/,renamed,/' loop-wide.csv ;;
     'report sweep'*plots*) rm sweep-plots/step-time.gp ;;
+    'report sweep'*figures.csv) sed -i 's/,sim_time_s,/,idle_fraction,/' figures.csv ;;
+    'run built-in -o again') exit 2 ;;
+    *--scenario*) exit 1 ;;
+    *--collect) sed -i '\$d' sweep/results.csv ;;
+    'sweep sweep -j1') sed -i '1s/,ranks,/,renamed,/g' sweep/results.csv ;;
     workload*) sed -i '2s/[^,]*\$/9/' times.csv ;;
     compare*) exit 2 ;;
 esac
@@ -60,4 +65,10 @@ says out '^study: loop-wide.csv loses the column goodput$'
 says out '^study: loses the file sweep-plots/step-time.gp$'
 says out '^log, which only OLD reads rightly: times.csv changes seconds$'
 says out '^log, which only OLD reads rightly: compare exits with 2 instead of 0$'
+says out '^stored: report of a sweep changes idle_fraction$'
+says out '^stored: run of a result exits with 2$'
+says out '^stored: sweep --scenario exits with 1$'
+says out '^stored: sweep --collect changes the number of runs$'
+says out '^stored: resumed sweep changes the cells of a key$'
+says out '^    sweep-3000000 '
 says out '^  cases: [0-9]+; to repeat one: .*/planted.? log-300000[0-9]$'

@@ -45,7 +45,7 @@ static void drop_former_defaults(char *text)
 /* They wrote no format, and 5e+01% for 50%. */
 static char *form_before_2(const struct pcs_former_ids *ids, char *text)
 {
-    struct pcs_string former = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string former = {};
     const char *drawn = NULL;
     char *rest;
 
@@ -66,9 +66,7 @@ static char *form_before_2(const struct pcs_former_ids *ids, char *text)
             pcs_string_add(&former, "%s\n", line);
         }
     }
-    char *copy = pcs_text_copy(pcs_string_text(&former));
-    pcs_string_fini(&former);
-    return copy;
+    return pcs_text_copy(pcs_string_text(&former));
 }
 
 /* The last word of the first line is the model. */

@@ -93,12 +93,11 @@ static void print_keys(const struct pcs_node *stated, const struct pcs_node *sto
 int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
                           struct pcs_node *stored, struct pcs_error *error)
 {
-    struct pcs_string lines = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string lines = {};
 
     print_keys(stated, stored, &lines);
     const struct pcs_node *keys =
         pcs_document_parse(document, stated->place.source->name, pcs_string_text(&lines), error);
-    pcs_string_fini(&lines);
     int rc = keys ? 0 : -1;
     for (const struct pcs_node *key = keys ? keys->children : NULL; rc == 0 && key; key = key->next)
         rc = pcs_node_put(document, pcs_node_at(stored, "platform"), key->key->text, key, false,
@@ -110,7 +109,7 @@ int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
                       struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
     const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, folder);
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
 
     if (!pcs_yaml_find(scenario, "platform.file"))
         return 0;
@@ -123,6 +122,5 @@ int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
         pcs_yaml_keys_fini(scenario);
         rc = pcs_yaml_keys_take(stored, path.text, scenario, error);
     }
-    pcs_document_fini(&document);
     return rc;
 }

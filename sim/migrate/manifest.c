@@ -111,7 +111,7 @@ static int add_effective(const char *folder, const struct pcs_words *options,
 int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *manifest,
                                struct pcs_yaml_keys *scenario, struct pcs_error *error)
 {
-    struct pcs_words options = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words options = {};
     [[gnu::cleanup(pcs_words_fini)]] struct pcs_words config = {};
 
     if (pcs_yaml_find(scenario, PCS_SIMGRID_OPTIONS_KEY))
@@ -120,7 +120,5 @@ int pcs_migrate_launch_options(const char *folder, const struct pcs_yaml_keys *m
     if (pcs_release_of(pcs_yaml_text(manifest, "program", "")) >= FIRST_WITH_OPTIONS_KEY)
         pcs_words_add(&config, PCS_SIMGRID_FULL_UPDATE);
     add_options_of(pcs_yaml_text(manifest, "smpirun", ""), &options);
-    const int rc = add_effective(folder, &options, &config, scenario, error);
-    pcs_words_fini(&options);
-    return rc;
+    return add_effective(folder, &options, &config, scenario, error);
 }

@@ -34,6 +34,17 @@ class SharedRuns(Case):
                 with self.subTest(operands):
                     self.assertEqual(self.figures(*operands), expected)
 
+    def test_the_seeds_of_a_setting_stay_together_in_either_order(self):
+        for axis in "collective.bytes=64B,1KiB", "workload.compute.sigma=0.5,0.6":
+            for seeds in 2, 3, 4:
+                self.pcollsim("sweep", "job.yaml", "--vary=collective.kind=sync,solo", "-o", "b",
+                              f"--vary={axis}", f"--repeat={seeds}")
+                with self.subTest(axis, seeds=seeds):
+                    rows = self.figures("a", "b")
+                    self.assertEqual(rows, self.figures("b", "a"))
+                    self.assertEqual(sorted(int(row[1]) for row in rows),
+                                     2 * [seeds] + 2 * [max(seeds, 3)])
+
     def test_a_copy_or_a_result_folder_adds_nothing(self):
         shutil.copytree("a", "copy")
         shutil.copy("a/results.csv", "alone.csv")

@@ -47,7 +47,7 @@ static void offer(const struct pcs_plan *plan, struct pcs_planned_run *run,
     offered.is_stale = strcmp(stored->program, pcs_version_text()) != 0;
     offered.release = pcs_release_of(stored->program);
     offered.machine = stored->machine ? pcs_simulator_find(stored->machine) : run->machine;
-    offered.time_us = stored->folder && *stored->policy.digest ? LLONG_MAX : stored->time_us;
+    offered.time_us = stored->folder ? state->time_us : stored->time_us;
     offered.has_alias = is_alias;
     if (is_alias)
         snprintf(offered.id, sizeof offered.id, "%s", stored->id);

@@ -25,7 +25,7 @@ struct pcs_run_state {
     enum pcs_failure failure;
     enum pcs_simulator machine;
     int release;         /**< that stored it */
-    long long time_us;   /**< of a policy's runs, the latest counts */
+    long long time_us;   /**< of its latest row, as in struct pcs_stored_run */
     bool is_stale;       /**< another build stored it */
     bool has_folder;     /**< it was read from its result folder */
     bool has_other_data; /**< the run was also stored with data files that have changed since */

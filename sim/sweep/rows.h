@@ -18,6 +18,7 @@
 struct pcs_rows {
     struct pcs_file_path path;
     int fd;
+    long long time_us; /**< when it was opened */
     pthread_mutex_t mutex;
     atomic_int error; /**< errno of the first row that could not be written; after it none is */
 };

@@ -102,6 +102,22 @@ class Check(PolicyCase):
         self.write_text("arrivals.csv", "4\n")
         self.to_do(24, "--vary=ranks=2,3,4,5")
 
+    def test_a_change_between_any_two_commands_is_noticed_by_the_next_sweep(self):
+        for values in "144", "414", "441", "114":
+            for part, k in enumerate(values, 1):
+                self.write_text("arrivals.csv", f"{k}\n")
+                self.to_do(2, f"--part={part}/3", folder=values)
+            self.to_do(6, folder=values)
+
+    def test_the_first_part_notices_a_change_in_the_runs_of_the_others(self):
+        program(ANSWER.format(f"""k=1; case $run in *'"policy":"b"'*) {READS_FILE};; esac"""))
+        labels = "--vary=collective.policy=a,b,c"
+        self.to_do(3, labels, repeat=1)
+        self.write_text("arrivals.csv", "4\n")
+        for part in "123":
+            self.to_do(1, labels, f"--part={part}/3", repeat=1)
+        self.assertEqual(read("out/results.csv")[1]["on_time_share"], "1")
+
     def test_no_table_mixes_old_and_new_runs(self):
         self.to_do(6)
         [before] = tables()

@@ -59,7 +59,8 @@ static struct pcs_column find_column(const char *name)
     return *column;
 }
 
-bool pcs_saved_table_is_added(const struct pcs_csv_reader *csv, int field)
+/** @return whether a column is neither one of pcollsim's figures nor named like a scenario key */
+static bool is_added(const struct pcs_csv_reader *csv, int field)
 {
     const struct pcs_column column = find_column(csv->names[field]);
 
@@ -74,7 +75,7 @@ bool pcs_saved_table_is_users(const struct pcs_csv_reader *csv, int field)
     const int keys_end = pcs_csv_reader_find(csv, "run_id");
 
     if (!is_in_scenario(name))
-        return pcs_saved_table_is_added(csv, field);
+        return is_added(csv, field);
     for (int key = 0; key < keys_end && pcs_quantities_has_unit(name); key++) {
         if (is_in_scenario(csv->names[key]) && pcs_starts_with(name, csv->names[key]))
             return false;
@@ -92,8 +93,8 @@ bool pcs_saved_table_holds_key(const struct pcs_csv_reader *csv, int field)
     if (field >= pcs_csv_reader_find(csv, "run_id") || !*name || strcmp(name, "machine") == 0 ||
         strcmp(name, PCS_DIGEST_COLUMN) == 0)
         return false;
-    return pcs_saved_table_is_added(csv, field) || strcmp(name, "name") == 0 ||
-           strcmp(name, "ranks") == 0 || strcmp(name, "seed") == 0;
+    return is_added(csv, field) || strcmp(name, "name") == 0 || strcmp(name, "ranks") == 0 ||
+           strcmp(name, "seed") == 0;
 }
 
 /* ---- header ---------------------------------------------------------------------------------- */
@@ -127,7 +128,7 @@ int pcs_saved_table_header(struct pcs_csv_reader *csv)
     pcs_csv_restore_case(csv->fields, csv->fields_n, "run_id");
     if (pcs_csv_reader_take_header(csv) < 0)
         return -1;
-    csv->has_notes_first = pcs_saved_table_is_added(csv, 0);
+    csv->has_notes_first = is_added(csv, 0);
     return 0;
 }
 
@@ -138,7 +139,7 @@ static int find_last_own(const struct pcs_csv_reader *csv)
 {
     int field = csv->width - 1;
 
-    while (field > 0 && pcs_saved_table_is_added(csv, field))
+    while (field > 0 && is_added(csv, field))
         field--;
     return field;
 }

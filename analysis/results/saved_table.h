@@ -32,9 +32,6 @@ int pcs_saved_table_next(struct pcs_csv_reader *csv, struct pcs_saved_rows *rows
 /** @return whether a column is named like a scenario key that summary.csv does not repeat */
 bool pcs_saved_table_is_key(const char *column);
 
-/** @return whether a column is neither one of pcollsim's figures nor named like a scenario key */
-bool pcs_saved_table_is_added(const struct pcs_csv_reader *csv, int field);
-
 /** @return whether the user added a column, whatever its name */
 bool pcs_saved_table_is_users(const struct pcs_csv_reader *csv, int field);
 

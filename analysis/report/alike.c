@@ -46,16 +46,9 @@ bool pcs_key_is_no_seed(const struct pcs_run *, const char *path)
 
 /* ---- signatures ------------------------------------------------------------------------------ */
 
-void pcs_signature_add(struct pcs_signature *signature, const char *text)
+void pcs_signature_add(struct pcs_string *signature, const char *text)
 {
-    const size_t size = strlen(text) + 1, needed = signature->size + size;
-
-    if (needed > signature->capacity) {
-        signature->bytes = pcs_or_exit(realloc(signature->bytes, 2 * needed));
-        signature->capacity = 2 * needed;
-    }
-    memcpy(signature->bytes + signature->size, text, size);
-    signature->size = needed;
+    pcs_string_add_bytes(signature, text, strlen(text) + 1);
 }
 
 static int compare_paths(const void *left, const void *right)
@@ -65,7 +58,7 @@ static int compare_paths(const void *left, const void *right)
 }
 
 /* The keys are sorted, because two sweeps may have the same axes in different orders. */
-static void add_keys(struct pcs_signature *signature, const struct pcs_run *run,
+static void add_keys(struct pcs_string *signature, const struct pcs_run *run,
                      pcs_key_filter *counts)
 {
     struct pcs_yaml_key *keys = PCS_NEW(struct pcs_yaml_key, run->scenario.items_n);
@@ -82,17 +75,13 @@ static void add_keys(struct pcs_signature *signature, const struct pcs_run *run,
     free(keys);
 }
 
-int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary)
+int pcs_signature_number(struct pcs_string *signature, struct pcs_dictionary *dictionary)
 {
-    const size_t size = signature->size;
+    const int number =
+        pcs_dictionary_add(dictionary, pcs_string_text(signature), signature->length);
 
-    signature->size = 0;
-    return pcs_dictionary_add(dictionary, size ? signature->bytes : "", size);
-}
-
-void pcs_signature_fini(struct pcs_signature *signature)
-{
-    free(signature->bytes);
+    pcs_string_fini(signature);
+    return number;
 }
 
 /* ---- groups ---------------------------------------------------------------------------------- */
@@ -110,14 +99,13 @@ void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run
 struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts)
 {
     struct pcs_dictionary known = {};
-    struct pcs_signature signature = {};
+    struct pcs_string signature = {};
     struct pcs_report_groups groups = {};
 
     for (int i = 0; i < report->runs_n; i++) {
         add_keys(&signature, &report->runs[i], counts);
         pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
-    pcs_signature_fini(&signature);
     pcs_dictionary_fini(&known);
     return groups;
 }

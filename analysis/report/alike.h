@@ -18,18 +18,11 @@ bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_ke
 /** @return whether two runs are rows of the same results.csv */
 bool pcs_runs_share_table(const struct pcs_run *a, const struct pcs_run *b);
 
-/** A sequence of texts that serves as the key of a dictionary. Zero-initialised, it is empty. */
-struct pcs_signature {
-    char *bytes;
-    size_t size, capacity;
-};
+/** Extend a signature, which is a sequence of texts that serves as the key of a dictionary. */
+void pcs_signature_add(struct pcs_string *signature, const char *text);
 
-void pcs_signature_add(struct pcs_signature *signature, const char *text);
-
-/** Number a signature, and leave it empty for the next one. @return as pcs_dictionary_add() */
-int pcs_signature_number(struct pcs_signature *signature, struct pcs_dictionary *dictionary);
-
-void pcs_signature_fini(struct pcs_signature *signature);
+/** Number a signature, and release it, which leaves it empty. @return as pcs_dictionary_add() */
+int pcs_signature_number(struct pcs_string *signature, struct pcs_dictionary *dictionary);
 
 /** A list of groups, which are numbered like the signatures of their runs. */
 struct pcs_report_groups {

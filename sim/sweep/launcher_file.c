@@ -1,12 +1,12 @@
 #include "sim/sweep/launcher_file.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/system/file.h"
 #include "sim/base/system/output_file.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 
 #define NAME "sweep-launcher"
 #define MARK "# pcollsim: the options of the launcher"
@@ -50,7 +50,7 @@ enum pcs_status pcs_launcher_file_read(struct pcs_launcher_options *launcher, co
 {
     const struct pcs_file_path path = pcs_path("%s/" NAME, folder);
     const struct pcs_source source = {.name = path.text};
-    char *text;
+    [[gnu::cleanup(pcs_free)]] char *text = NULL;
     size_t length;
 
     launcher->was_asked = true;
@@ -61,6 +61,5 @@ enum pcs_status pcs_launcher_file_read(struct pcs_launcher_options *launcher, co
     for (char *end = text; (end = strchr(end, '\r'));)
         *end = '\n';
     const bool is_list = pcs_simgrid_options_add(&launcher->words, text + strcspn(text, "\n"));
-    free(text);
     return is_list ? PCS_OK : PCS_REFUSE(error, "%s: expected NAME:VALUE in each line", path.text);
 }

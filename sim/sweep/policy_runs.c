@@ -26,16 +26,13 @@ void pcs_policy_runs_describe(struct pcs_plan *plan, struct pcs_planned_run *run
 /* A damaged manifest proves nothing against the row, which may be the only copy of the result. */
 static bool holds_other_run(const char *result, const struct pcs_stored_run *row)
 {
-    struct pcs_manifest manifest;
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest;
     struct pcs_error error;
-    const bool is_read = pcs_manifest_read(result, &manifest, &error) == PCS_OK;
-    const bool is_other = is_read && strcmp(manifest.machine, row->machine) == 0 &&
-                          manifest.content_id &&
-                          (strcmp(manifest.content_id, row->content_id) != 0 ||
-                           !pcs_result_has_file(result, PCS_SUMMARY_CSV));
 
-    pcs_manifest_fini(&manifest);
-    return is_other;
+    return pcs_manifest_read(result, &manifest, &error) == PCS_OK &&
+           strcmp(manifest.machine, row->machine) == 0 && manifest.content_id &&
+           (strcmp(manifest.content_id, row->content_id) != 0 ||
+            !pcs_result_has_file(result, PCS_SUMMARY_CSV));
 }
 
 bool pcs_policy_row_is_replaced(const char *folder, const struct pcs_stored_run *row)

@@ -31,6 +31,14 @@ void *pcs_allocate(size_t n, size_t size)
     return pcs_or_exit(calloc(n > 0 ? n : 1, size));
 }
 
+void pcs_free(void *address_of_pointer)
+{
+    void *memory;
+
+    memcpy(&memory, address_of_pointer, sizeof memory);
+    free(memory);
+}
+
 void *pcs_array_push(void *items, size_t n, size_t size)
 {
     char *first = NULL;

@@ -153,7 +153,7 @@ static int begin_reading(struct pcs_csv_reader *csv, FILE *in, const char *path,
 static void warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_notices *notices)
 {
     struct pcs_unread_columns unread = {.n = 0};
-    struct pcs_string text = {0};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
     for (int i = 0; i < csv->width; i++) {
         const bool is_index_of_r = strcmp(csv->names[i], "x") == 0; /* in lower case by now */
@@ -167,7 +167,6 @@ static void warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_no
         pcs_string_add(&text, "%s%s", k > 0 ? "," : "; a plan has only the columns ",
                        pcs_decision_columns[k]);
     pcs_notify_verbatim(notices, "%s: warning: %s.", csv->name, pcs_string_text(&text));
-    pcs_string_fini(&text);
 }
 
 void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
@@ -191,12 +190,11 @@ void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
 static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s, FILE *in,
                      struct pcs_error *error)
 {
-    struct pcs_csv_reader csv;
+    [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader csv;
     int rc = begin_reading(&csv, in, plan->file, error);
 
     while (rc == 0 && (rc = pcs_csv_reader_next(&csv)) > 0)
         rc = add_row(plan, s, &csv);
-    pcs_csv_reader_fini(&csv);
     return rc < 0 ? -1 : sort_rows(plan, error);
 }
 

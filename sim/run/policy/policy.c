@@ -39,13 +39,13 @@ static enum pcs_status classify(const struct pcs_policy *p, const struct pcs_err
 
 /* ---- life ------------------------------------------------------------------------------------ */
 
-static int start_program(struct pcs_policy *p, FILE *messages, struct pcs_error *error)
+static int start_program(struct pcs_policy *p, struct pcs_error *error)
 {
     const struct pcs_scenario *s = p->scenario;
     struct pcs_policy_program program = {.path = s->policy_file,
                                          .line_max = ANSWER_BYTES +
                                                      ANSWER_BYTES_PER_RANK * (size_t)s->ranks,
-                                         .messages = messages,
+                                         .messages = p->messages,
                                          .stop = p->stop};
 
     if (pcs_policy_timeout(&program.timeout_s, error) < 0)
@@ -55,7 +55,7 @@ static int start_program(struct pcs_policy *p, FILE *messages, struct pcs_error 
     return p->process ? 0 : -1;
 }
 
-static int open_file(struct pcs_policy *p, FILE *messages, struct pcs_error *error)
+static int open_file(struct pcs_policy *p, struct pcs_error *error)
 {
     const struct pcs_scenario *s = p->scenario;
 
@@ -64,7 +64,7 @@ static int open_file(struct pcs_policy *p, FILE *messages, struct pcs_error *err
     if (!p->decisions || !p->places || pcs_policy_past_init(&p->past, s->ranks) < 0)
         return pcs_error_set(error, "out of memory");
     if (!pcs_policy_is_plan(s->policy_file))
-        return start_program(p, messages, error);
+        return start_program(p, error);
     p->plan = pcs_policy_plan_read(s, error);
     return p->plan ? 0 : -1;
 }
@@ -81,7 +81,7 @@ enum pcs_status pcs_policy_create(const struct pcs_scenario *scenario,
     p->log = outputs.decisions;
     p->messages = outputs.messages;
     p->stop = stop;
-    if (open_file(p, outputs.messages, error) < 0) {
+    if (open_file(p, error) < 0) {
         const enum pcs_status status = classify(p, error);
         pcs_policy_destroy(p);
         return status;
@@ -133,16 +133,14 @@ static int report_failure(struct pcs_policy *p, uint32_t round, const char *caus
 {
     const char *file = p->scenario->policy_file;
     const char *message = pcs_policy_process_last_message(p->process);
-    struct pcs_string details = {0};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string details = {};
 
     if (*message)
         pcs_string_add(&details, "; its last message was %s", pcs_quote(message).text);
     if (!has_answered)
         pcs_policy_advise(file, pcs_policy_process_has_failed_import(p->process), &details);
-    pcs_error_set(&p->error, "%s: round %" PRIu32 ": %s%s", file, round, cause,
-                  pcs_string_text(&details));
-    pcs_string_fini(&details);
-    return -1;
+    return pcs_error_set(&p->error, "%s: round %" PRIu32 ": %s%s", file, round, cause,
+                         pcs_string_text(&details));
 }
 
 static int ask_program(struct pcs_policy *p, struct pcs_policy_question question,

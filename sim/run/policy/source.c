@@ -57,10 +57,10 @@ static void offer_python_package(const char *directory)
 
     if (!directory || !pcs_path_has(directory, "pcollsim/policy.py"))
         return;
-    char *value = pcs_text_format("%s%s%s", own ? own : "", own ? ":" : "", directory);
+    [[gnu::cleanup(pcs_free)]] char *value =
+        pcs_text_format("%s%s%s", own ? own : "", own ? ":" : "", directory);
     if (setenv("PYTHONPATH", value, 1) < 0)
         pcs_exit_without_memory();
-    free(value);
 }
 
 enum pcs_status pcs_policy_source_find(struct pcs_policy_source *source, const char *option,

@@ -36,11 +36,9 @@ static struct pcs_manifest read_manifest(const char *folder)
 
 bool pcs_result_files_have_manifest(const char *folder)
 {
-    struct pcs_manifest manifest = read_manifest(folder);
-    const bool is_ours = manifest.is_ours;
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest = read_manifest(folder);
 
-    pcs_manifest_fini(&manifest);
-    return is_ours;
+    return manifest.is_ours;
 }
 
 static bool is_form_of(const struct pcs_result_file *file, const char *name)
@@ -62,12 +60,11 @@ static bool is_ours(const char *folder, const struct pcs_manifest *manifest,
 
 const char *pcs_result_files_find_foreign(const char *folder)
 {
-    struct pcs_manifest manifest = read_manifest(folder);
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest = read_manifest(folder);
     const struct pcs_result_file *file = pcs_result_files;
 
     while (file->name && (!pcs_path_has(folder, file->name) || is_ours(folder, &manifest, file)))
         file++;
-    pcs_manifest_fini(&manifest);
     return file->name;
 }
 
@@ -92,11 +89,9 @@ static int check_input(void *context, const char *path)
 
 static bool is_unedited(const char *folder, const char *path)
 {
-    struct pcs_manifest manifest = read_manifest(folder);
-    const bool is_same = pcs_stored_scenario_is_unedited(&manifest, path);
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest = read_manifest(folder);
 
-    pcs_manifest_fini(&manifest);
-    return is_same;
+    return pcs_stored_scenario_is_unedited(&manifest, path);
 }
 
 int pcs_result_files_check_inputs(const char *folder, const struct pcs_scenario *scenario,

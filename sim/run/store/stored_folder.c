@@ -12,6 +12,7 @@
 #include "sim/base/csv/csv_cell.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/version/result_names.h"
 #include "sim/run/store/stored_run.h"
@@ -70,23 +71,32 @@ static char *read_summary(const char *path)
     return row;
 }
 
-/** An incomplete folder is skipped. */
-static enum pcs_status read_folder(const char *directory, const char *name,
-                                   pcs_stored_run_function *take, void *context,
-                                   struct pcs_error *error)
-{
-    const struct pcs_file_path folder = pcs_path("%s/%s", directory, name);
-    struct pcs_manifest manifest;
-    enum pcs_status status = pcs_manifest_read(folder.text, &manifest, error);
-    struct pcs_policy_identity policy = {.digest = ""};
-    char *row = NULL;
+struct reader {
+    pcs_stored_run_function *take;
+    void *context;
+    struct pcs_error *error;
+};
 
-    if (status == PCS_OK && pcs_policy_identity_read(folder.text, &manifest, &policy, error) < 0)
+/** An incomplete folder is skipped. @return a status */
+static int read_result(void *context, const char *directory, const char *name)
+{
+    const struct reader *reader = context;
+
+    if (!pcs_stored_run_has_id(name) || strchr(name, '.'))
+        return PCS_OK;
+    const struct pcs_file_path folder = pcs_path("%s/%s", directory, name);
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest;
+    enum pcs_status status = pcs_manifest_read(folder.text, &manifest, reader->error);
+    struct pcs_policy_identity policy = {.digest = ""};
+    if (status == PCS_OK &&
+        pcs_policy_identity_read(folder.text, &manifest, &policy, reader->error) < 0)
         status = PCS_FAILED;
     if (status == PCS_FAILED) /* The run counts as missing. */
-        status = PCS_OK;
-    else if (status == PCS_OK && manifest.is_finished && pcs_stored_run_has_id(manifest.run_id))
-        row = read_summary(pcs_result_file_path(folder.text, PCS_SUMMARY_CSV).text);
+        return PCS_OK;
+    if (status != PCS_OK || !manifest.is_finished || !pcs_stored_run_has_id(manifest.run_id))
+        return (int)status;
+    [[gnu::cleanup(pcs_free)]] char *row =
+        read_summary(pcs_result_file_path(folder.text, PCS_SUMMARY_CSV).text);
     const struct pcs_stored_run run = {.id = manifest.run_id,
                                        .program = manifest.program,
                                        .format = manifest.format,
@@ -98,25 +108,8 @@ static enum pcs_status read_folder(const char *directory, const char *name,
                                        .folder = name,
                                        .policy = policy};
     if (row)
-        take(context, &run);
-    free(row);
-    pcs_manifest_fini(&manifest);
-    return status;
-}
-
-struct reader {
-    pcs_stored_run_function *take;
-    void *context;
-    struct pcs_error *error;
-};
-
-static int read_result(void *context, const char *directory, const char *name)
-{
-    const struct reader *reader = context;
-
-    if (!pcs_stored_run_has_id(name) || strchr(name, '.'))
-        return PCS_OK;
-    return (int)read_folder(directory, name, reader->take, reader->context, reader->error);
+        reader->take(reader->context, &run);
+    return PCS_OK;
 }
 
 enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,

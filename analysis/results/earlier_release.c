@@ -9,31 +9,26 @@
 /* Without its manifest, a stored scenario shows only that it is older than today's format. */
 static bool has_older_scenario(const char *folder)
 {
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
     struct pcs_error ignored;
     const struct pcs_node *read =
         pcs_document_read(&document, pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &ignored);
     const struct pcs_node *migrated = read;
-    const bool is_older = read && read->kind == PCS_NODE_MAPPING &&
-                          pcs_migrate_stored(&document, &migrated, NULL, false, &ignored) == 0 &&
-                          migrated != read;
 
-    pcs_document_fini(&document);
-    return is_older;
+    return read && read->kind == PCS_NODE_MAPPING &&
+           pcs_migrate_stored(&document, &migrated, NULL, false, &ignored) == 0 && migrated != read;
 }
 
 struct pcs_release_name pcs_earlier_release(const char *folder)
 {
-    struct pcs_release_name name = {""};
-    struct pcs_manifest manifest;
+    [[gnu::cleanup(pcs_manifest_fini)]] struct pcs_manifest manifest;
     struct pcs_error ignored;
 
     (void)pcs_manifest_read(folder, &manifest, &ignored);
     const int release = manifest.is_ours ? pcs_release_of(manifest.program) : 0;
     if (release > 0 && release < PCS_MODEL_RELEASE)
-        name = pcs_release_name(release);
-    else if (release == 0 && has_older_scenario(folder))
-        name = (struct pcs_release_name){PCS_RELEASES_WITHOUT_FORMAT};
-    pcs_manifest_fini(&manifest);
-    return name;
+        return pcs_release_name(release);
+    if (release == 0 && has_older_scenario(folder))
+        return (struct pcs_release_name){PCS_RELEASES_WITHOUT_FORMAT};
+    return (struct pcs_release_name){""};
 }

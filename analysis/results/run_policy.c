@@ -1,7 +1,5 @@
 #include "analysis/results/run_policy.h"
 
-#include <stdlib.h>
-
 #include "analysis/results/scenario_values.h"
 #include "sim/base/text/allocate.h"
 
@@ -19,9 +17,8 @@ void pcs_run_mark_policy(struct pcs_run *run)
         run->caveats |= PCS_CAVEAT_BIT(PCS_CAVEAT_FREE_VIEW);
     if (!(run->caveats & PCS_CAVEAT_BIT(PCS_CAVEAT_FREE_VIEW)))
         return;
-    char *kind = pcs_text_format("%s+policy", run->summary.kind);
+    [[gnu::cleanup(pcs_free)]] char *kind = pcs_text_format("%s+policy", run->summary.kind);
     pcs_yaml_keys_set(&run->scenario, "collective.kind", kind);
-    free(kind);
     run->summary.kind = pcs_yaml_text(&run->scenario, "collective.kind", "");
     *run->data_values = '\0';
     memcpy(run->data_bytes, run->policy.other_data, sizeof run->data_bytes);

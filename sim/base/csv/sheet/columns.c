@@ -47,14 +47,13 @@ static int find_by_name(const struct pcs_sheet *sheet, const char *const *names,
 
 static int refuse_width(const struct pcs_sheet *sheet, const char *const *names, int names_n)
 {
-    struct pcs_string expected = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string expected = {};
 
     for (int i = 0; i < names_n; i++)
         pcs_string_add(&expected, "%s%s", pcs_string_separator(&expected, ", "), names[i]);
     pcs_sheet_refuse_at(sheet, sheet->header_line, sheet->header_end,
                         "%d column%s and no header, expected the %d columns %s", sheet->columns_n,
                         sheet->columns_n == 1 ? "" : "s", names_n, pcs_string_text(&expected));
-    pcs_string_fini(&expected);
     return -1;
 }
 

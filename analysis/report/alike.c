@@ -98,7 +98,7 @@ void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run
 
 struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_key_filter *counts)
 {
-    struct pcs_dictionary known = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary known = {};
     struct pcs_string signature = {};
     struct pcs_report_groups groups = {};
 
@@ -106,7 +106,6 @@ struct pcs_report_groups pcs_report_divide(const struct pcs_report *report, pcs_
         add_keys(&signature, &report->runs[i], counts);
         pcs_report_groups_add(&groups, pcs_signature_number(&signature, &known), i);
     }
-    pcs_dictionary_fini(&known);
     return groups;
 }
 

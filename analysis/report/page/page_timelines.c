@@ -66,7 +66,7 @@ static const struct pcs_run *find_baseline(const struct pcs_report *report,
 
 static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
 {
-    struct pcs_string shares = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string shares = {};
 
     for (int i = 0; i < n; i++) {
         const struct pcs_metric *idle = pcs_metrics_find(&runs[i].run->metrics, "idle_fraction");
@@ -76,7 +76,6 @@ static void put_heading(const struct pcs_typical_steps *runs, int n, FILE *out)
                        runs[i].run->summary.kind);
     }
     pcs_page_element(out, "h2", "Ranks wait and communicate%s", pcs_string_text(&shares));
-    pcs_string_fini(&shares);
 }
 
 /** Say which steps are drawn, and give the means that they stand for. */
@@ -107,7 +106,7 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
                             const struct pcs_typical_steps *runs, int n, FILE *out)
 {
     const struct pcs_typical_steps *last = &runs[n - 1];
-    struct pcs_string text = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
     if (group->members_n > 1)
         pcs_string_add(&text, "This is the most typical of %d runs. ", group->members_n);
@@ -133,7 +132,6 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
         pcs_string_add(&text, " In the gaps ranks meet in a barrier, which is no part of the "
                               "collective.");
     pcs_page_element(out, "p", "%s", pcs_string_text(&text));
-    pcs_string_fini(&text);
 }
 
 int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,

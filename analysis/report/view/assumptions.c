@@ -2,7 +2,6 @@
 
 #include <math.h>
 #include <stdcountof.h>
-#include <stdlib.h>
 
 #include "analysis/figure_text.h"
 #include "analysis/report/view/network_remarks.h"
@@ -55,9 +54,9 @@ static void describe_costs(const struct pcs_run *run, struct pcs_string *text)
 /** Add each distinct remark on a network, and say for how many of the runs it holds. */
 static void add_network_remarks(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
-    struct pcs_dictionary remarks = {};
-    struct pcs_string text = {};
-    int *counts = PCS_NEW(int, report->runs_n);
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary remarks = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
+    [[gnu::cleanup(pcs_free)]] int *counts = PCS_NEW(int, report->runs_n);
 
     for (int i = 0; i < report->runs_n; i++) {
         pcs_string_set(&text, "%s", "");
@@ -71,19 +70,15 @@ static void add_network_remarks(const struct pcs_report *report, struct pcs_dict
             pcs_string_add(&text, " This concerns %d of the %d runs.", counts[i], report->runs_n);
         pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));
     }
-    free(counts);
-    pcs_dictionary_fini(&remarks);
-    pcs_string_fini(&text);
 }
 
 void pcs_report_find_assumptions(const struct pcs_report *report, struct pcs_dictionary *paragraphs)
 {
     for (int i = 0; i < report->runs_n; i++) {
-        struct pcs_string text = {};
+        [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
         describe_costs(&report->runs[i], &text);
         if (text.length > 0)
             pcs_dictionary_add_text(paragraphs, pcs_string_text(&text));
-        pcs_string_fini(&text);
     }
     add_network_remarks(report, paragraphs);
 }

@@ -22,10 +22,9 @@ static void name_row(const struct pcs_settings *settings, int group, struct pcs_
     if (settings->telling_n == 0)
         pcs_string_add(name, "%s", pcs_dimension_level(settings->keys, group)->value);
     for (int k = 0; k < settings->telling_n; k++) {
-        struct pcs_string value = {};
+        [[gnu::cleanup(pcs_string_fini)]] struct pcs_string value = {};
         pcs_settings_label_value(settings, k, group, &value);
         pcs_label_append(name, value.length > 0 ? pcs_string_text(&value) : "-");
-        pcs_string_fini(&value);
     }
 }
 

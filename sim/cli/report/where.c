@@ -90,7 +90,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++)
         room++;
-    struct pcs_dimension *keys = PCS_NEW(struct pcs_dimension, room);
+    [[gnu::cleanup(pcs_free)]] struct pcs_dimension *keys = PCS_NEW(struct pcs_dimension, room);
     const bool is_whole = pcs_dictionary_find(all, word, strlen(word)) >= 0;
     int found = is_whole ? 0 : pcs_report_complete_key(report, &varied, error);
     for (int i = 0; i < all->n; i++) {
@@ -114,7 +114,6 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
         condition->key = (struct pcs_phrase){""};
         pcs_phrase_add(&condition->key, "%s", keys[found].key);
     }
-    free(keys);
     return found < 0 ? -1 : 0;
 }
 
@@ -124,7 +123,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 static bool matches(const char *key, const struct pcs_key *known, const char *text,
                     const struct pcs_node *wanted)
 {
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
     struct pcs_error ignored;
 
     if (wanted->kind == PCS_NODE_SCALAR &&
@@ -136,9 +135,7 @@ static bool matches(const char *key, const struct pcs_key *known, const char *te
         wanted->kind == PCS_NODE_SCALAR
             ? pcs_node_create(&document, PCS_NODE_SCALAR, wanted->place, text, strlen(text))
             : pcs_document_parse(&document, key, text, &ignored);
-    const bool is_same = own && pcs_values_are_same(key, own, wanted);
-    pcs_document_fini(&document);
-    return is_same;
+    return own && pcs_values_are_same(key, own, wanted);
 }
 
 /** Mark the runs that have one of the values. @return 0, or -1 with the error filled */
@@ -193,7 +190,7 @@ static int apply(const struct pcs_report *report, const struct pcs_dictionary *k
 
 int pcs_report_where(const struct pcs_report *report, bool *is_selected, struct pcs_error *error)
 {
-    struct pcs_dictionary keys = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary keys = {};
     int rc = 0;
 
     list_keys(report, &keys);
@@ -201,6 +198,5 @@ int pcs_report_where(const struct pcs_report *report, bool *is_selected, struct 
         is_selected[i] = true;
     for (int i = 0; rc == 0 && i < report->options.where_n; i++)
         rc = apply(report, &keys, report->options.where[i], is_selected, error);
-    pcs_dictionary_fini(&keys);
     return rc;
 }

@@ -61,7 +61,8 @@ static int compare_paths(const void *left, const void *right)
 static void add_keys(struct pcs_string *signature, const struct pcs_run *run,
                      pcs_key_filter *counts)
 {
-    struct pcs_yaml_key *keys = PCS_NEW(struct pcs_yaml_key, run->scenario.items_n);
+    [[gnu::cleanup(pcs_free)]] struct pcs_yaml_key *keys =
+        PCS_NEW(struct pcs_yaml_key, run->scenario.items_n);
     size_t n = 0;
 
     for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
@@ -72,7 +73,6 @@ static void add_keys(struct pcs_string *signature, const struct pcs_run *run,
         pcs_signature_add(signature, keys[i].path);
         pcs_signature_add(signature, keys[i].text);
     }
-    free(keys);
 }
 
 int pcs_signature_number(struct pcs_string *signature, struct pcs_dictionary *dictionary)

@@ -5,7 +5,6 @@
  * weights the largest one would decide the fit.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <gsl/gsl_fit.h>
@@ -100,10 +99,9 @@ void pcs_report_fit_latency(struct pcs_report *report)
 {
     if (pcs_report_common(report, NULL).bytes > 0)
         return; /* All runs have the same size. */
-    double *values = PCS_NEW(double, 4 * (size_t)report->runs_n);
+    [[gnu::cleanup(pcs_free)]] double *values = PCS_NEW(double, 4 * (size_t)report->runs_n);
     const struct pcs_report_groups alike = pcs_report_divide(report, must_match);
     for (int i = 0; i < alike.n; i++)
         fit(report, &alike.items[i], values);
     pcs_report_groups_fini(alike);
-    free(values);
 }

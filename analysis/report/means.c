@@ -2,7 +2,6 @@
  * The metrics of a group: means, rates and extremes over its runs, with their intervals.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include <gsl/gsl_cdf.h>
@@ -58,7 +57,7 @@ static void add_rate(const struct pcs_report *report, struct pcs_report_group *g
                      const struct pcs_metric *metric, const double *rates)
 {
     const size_t n = (size_t)group->members_n;
-    struct pcs_effort *efforts = PCS_NEW(struct pcs_effort, n);
+    [[gnu::cleanup(pcs_free)]] struct pcs_effort *efforts = PCS_NEW(struct pcs_effort, n);
     double rate = NAN;
 
     for (size_t i = 0; i < n; i++) {
@@ -68,7 +67,6 @@ static void add_rate(const struct pcs_report *report, struct pcs_report_group *g
     }
     const struct pcs_interval interval = pcs_interval_rate(efforts, NULL, n, &rate);
     pcs_metrics_add(&group->metrics, metric->name, metric->unit, rate, interval);
-    free(efforts);
 }
 
 static const char *const maxima[] = {"staleness_max", "lag_max", "latency_max_s",
@@ -138,7 +136,7 @@ static void pool_arrival_tests(const struct pcs_report *report, struct pcs_repor
 void pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
 {
     const struct pcs_metrics *first = &report->runs[group->members[0]].metrics;
-    double *values = PCS_NEW(double, group->members_n);
+    [[gnu::cleanup(pcs_free)]] double *values = PCS_NEW(double, group->members_n);
 
     pcs_variation_find(report, group);
     for (const struct pcs_metric *metric = first->items; metric < first->items + first->items_n;
@@ -150,7 +148,6 @@ void pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
     }
     pool_target(report, group, values);
     pool_arrival_tests(report, group, values);
-    free(values);
     if (group->metrics.failed)
         pcs_exit_without_memory();
 }

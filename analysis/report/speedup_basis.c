@@ -1,7 +1,5 @@
 #include "analysis/report/speedup_basis.h"
 
-#include <stdlib.h>
-
 #include "sim/base/text/allocate.h"
 
 /* A barrier after each step makes all steps alike. */
@@ -59,7 +57,8 @@ int pcs_report_count_pairs(const struct pcs_report *report, const struct pcs_rep
 
 int *pcs_report_find_baselines(const struct pcs_report *report)
 {
-    int *baseline_of = PCS_NEW(int, report->groups_n), *group_of = PCS_NEW(int, report->runs_n);
+    int *baseline_of = PCS_NEW(int, report->groups_n);
+    [[gnu::cleanup(pcs_free)]] int *group_of = PCS_NEW(int, report->runs_n);
 
     for (int g = 0; g < report->groups_n; g++) {
         for (int i = 0; i < report->groups[g].members_n; i++)
@@ -73,7 +72,6 @@ int *pcs_report_find_baselines(const struct pcs_report *report)
                 baseline_of[g] = group_of[baseline - report->runs];
         }
     }
-    free(group_of);
     return baseline_of;
 }
 

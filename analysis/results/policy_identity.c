@@ -48,7 +48,7 @@ static struct pcs_policy_identity separate(const struct pcs_manifest *manifest, 
 int pcs_policy_identity_read(const char *folder, const struct pcs_manifest *manifest,
                              struct pcs_policy_identity *identity, struct pcs_error *error)
 {
-    struct pcs_yaml_keys scenario;
+    [[gnu::cleanup(pcs_yaml_keys_fini)]] struct pcs_yaml_keys scenario = {};
 
     *identity = (struct pcs_policy_identity){.digest = ""};
     if (!*pcs_manifest_file_text(manifest, 0, "path"))
@@ -57,6 +57,5 @@ int pcs_policy_identity_read(const char *folder, const struct pcs_manifest *mani
         pcs_yaml_keys_read(pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &scenario, error);
     if (rc == 0 && pcs_yaml_find(&scenario, PCS_POLICY_KEY))
         *identity = separate(manifest, count_named_files(&scenario));
-    pcs_yaml_keys_fini(&scenario);
     return rc < 0 && pcs_path_has(folder, PCS_DECISIONS_CSV) ? -1 : 0;
 }

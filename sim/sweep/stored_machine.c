@@ -22,7 +22,7 @@ static enum pcs_status add_table(const char *folder, unsigned *machines, struct 
     const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
     static const char *const column = "machine";
     FILE *in = pcs_text_open_whole(path.text);
-    struct pcs_csv_reader reader;
+    [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader reader = {};
     int rc;
 
     if (!in)
@@ -32,7 +32,6 @@ static enum pcs_status add_table(const char *folder, unsigned *machines, struct 
     reader.is_resaved = true;
     while ((rc = pcs_csv_reader_next(&reader)) > 0)
         *machines |= bit_of(pcs_csv_reader_field(&reader, 0));
-    pcs_csv_reader_fini(&reader);
     fclose(in);
     return rc < 0 && error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_OK;
 }

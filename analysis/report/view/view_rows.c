@@ -31,7 +31,7 @@ static void name_row(const struct pcs_settings *settings, int group, struct pcs_
 void pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report_view *view)
 {
     const struct pcs_settings *settings = &view->settings;
-    int *leaders = pcs_report_find_baselines(report);
+    [[gnu::cleanup(pcs_free)]] int *leaders = pcs_report_find_baselines(report);
 
     view->rows = PCS_NEW(struct pcs_view_row, report->groups_n);
     for (int g = 0; g < report->groups_n; g++) {
@@ -41,7 +41,6 @@ void pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report
         row->leader = leaders[g];
         name_row(settings, g, &row->name);
     }
-    free(leaders);
     qsort(view->rows, (size_t)view->rows_n, sizeof *view->rows, compare_rows);
     if (settings->telling_n == 0)
         pcs_string_add(&view->rows_heading, "kind");

@@ -171,7 +171,7 @@ static void warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_no
 
 void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
 {
-    struct pcs_csv_reader csv;
+    [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader csv = {};
     struct pcs_error error;
 
     if (!pcs_policy_is_plan(path))
@@ -183,7 +183,6 @@ void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
         warn_of_unread(&csv, notices);
     else if (error.failure == PCS_FAILURE_MEMORY)
         pcs_exit_without_memory();
-    pcs_csv_reader_fini(&csv);
     fclose(in);
 }
 

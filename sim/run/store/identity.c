@@ -1,7 +1,5 @@
 #include "sim/run/store/identity.h"
 
-#include <stdlib.h>
-
 #include <sha2.h>
 
 #include "sim/base/text/allocate.h"
@@ -17,7 +15,8 @@ static void hash_text(SHA2_CTX *sha, const char *text, size_t length)
 static void hash_scenario(const struct pcs_scenario *scenario, const char *values,
                           char id[PCS_RUN_ID_LENGTH + 1])
 {
-    char *text = pcs_scenario_text(scenario), digest[SHA256_DIGEST_STRING_LENGTH];
+    [[gnu::cleanup(pcs_free)]] char *text = pcs_scenario_text(scenario);
+    char digest[SHA256_DIGEST_STRING_LENGTH];
     const char *rest = text;
     SHA2_CTX sha;
 
@@ -33,7 +32,6 @@ static void hash_scenario(const struct pcs_scenario *scenario, const char *value
     if (scenario->policy_file) /* No key names this file. */
         hash_text(&sha, values, strlen(values));
     snprintf(id, PCS_RUN_ID_LENGTH + 1, "%.*s", PCS_RUN_ID_LENGTH, SHA256End(&sha, digest));
-    free(text);
 }
 
 void pcs_content_id(const struct pcs_scenario *scenario, const struct pcs_data_digest *data,

@@ -56,7 +56,7 @@ static bool read_row(struct pcs_csv_reader *csv, const struct pcs_column *column
 static char *read_summary(const char *path)
 {
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
-    struct pcs_csv_reader csv;
+    [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader csv = {};
     struct pcs_error ignored;
     FILE *in = pcs_text_open_whole(path);
 
@@ -66,7 +66,6 @@ static char *read_summary(const char *path)
     pcs_rows_reader_init(&csv, in, path, columns, &ignored);
     char *row =
         read_row(&csv, columns) && pcs_text_skip_rest(in) ? join_fields(&csv, columns) : NULL;
-    pcs_csv_reader_fini(&csv);
     fclose(in);
     return row;
 }

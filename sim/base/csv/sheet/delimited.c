@@ -123,9 +123,9 @@ static int append_units(struct reading *r)
         const char *unit = r->fields.texts[i];
         if (!strchr(unit, 's'))
             continue;
-        char *name = pcs_text_format("%s (%s)", r->sheet->columns[i].name, unit);
+        [[gnu::cleanup(pcs_free)]] char *name =
+            pcs_text_format("%s (%s)", r->sheet->columns[i].name, unit);
         pcs_sheet_rename(r->sheet, i, name);
-        free(name);
     }
     return 0;
 }

@@ -9,6 +9,8 @@
 #define ID_FILE "%s/slurm-job"
 #define PLAN_FILE "%s/slurm-plan"
 
+constexpr size_t TEXT_SIZE = 128; /* of either file */
+
 static void hash_word(SHA2_CTX *sha, const char *word)
 {
     SHA256Update(sha, (const uint8_t *)word, strlen(word) + 1);
@@ -48,7 +50,7 @@ enum pcs_status pcs_slurm_job_read(struct pcs_slurm_job *job, const char *folder
                                    struct pcs_error *error)
 {
     const struct pcs_file_path id = pcs_path(ID_FILE, folder), plan = pcs_path(PLAN_FILE, folder);
-    char text[128], *rest;
+    char text[TEXT_SIZE], *rest;
 
     *job = (struct pcs_slurm_job){.id = 0};
     if (pcs_output_file_check(id.text, "^[0-9]+\n?$", NULL, 0, error) != PCS_OK ||
@@ -62,28 +64,17 @@ enum pcs_status pcs_slurm_job_read(struct pcs_slurm_job *job, const char *folder
     return PCS_OK;
 }
 
-static int print_id(const void *context, FILE *out)
-{
-    const struct pcs_slurm_job *job = context;
-
-    return fprintf(out, "%lu\n", job->id) < 0 ? -1 : 0;
-}
-
-static int print_plan(const void *context, FILE *out)
-{
-    const struct pcs_slurm_job *job = context;
-
-    return fprintf(out, "%lu %s %s %s\n", job->id, job->plan, job->repeats, job->cluster) < 0 ? -1
-                                                                                              : 0;
-}
-
 enum pcs_status pcs_slurm_job_write(const struct pcs_slurm_job *job, const char *folder,
                                     struct pcs_error *error)
 {
-    const enum pcs_status status =
-        pcs_output_file_write(pcs_path(ID_FILE, folder).text, print_id, job, error);
+    char id[TEXT_SIZE], plan[TEXT_SIZE];
 
-    return status == PCS_OK
-               ? pcs_output_file_write(pcs_path(PLAN_FILE, folder).text, print_plan, job, error)
-               : status;
+    snprintf(id, sizeof id, "%lu\n", job->id);
+    snprintf(plan, sizeof plan, "%lu %s %s %s\n", job->id, job->plan, job->repeats, job->cluster);
+    const enum pcs_status status =
+        pcs_output_file_write(pcs_path(ID_FILE, folder).text, pcs_output_print_text, id, error);
+    if (status != PCS_OK)
+        return status;
+    return pcs_output_file_write(pcs_path(PLAN_FILE, folder).text, pcs_output_print_text, plan,
+                                 error);
 }

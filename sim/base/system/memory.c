@@ -14,11 +14,6 @@
 
 #define UNLIMITED ((double)INFINITY)
 
-static double least(double a, double b)
-{
-    return a < b ? a : b;
-}
-
 /* A missing file, the word "max" and -1 all mean that there is no limit. */
 static double read_limit(const char *group, const char *file, int word)
 {
@@ -31,15 +26,15 @@ static double read_limit(const char *group, const char *file, int word)
 
 static double read_memory(const char *group)
 {
-    return least(read_limit(group, "memory.max", 0), read_limit(group, "memory.limit_in_bytes", 0));
+    return fmin(read_limit(group, "memory.max", 0), read_limit(group, "memory.limit_in_bytes", 0));
 }
 
 static double read_processors(const char *group)
 {
     const double quota =
-        least(read_limit(group, "cpu.max", 0), read_limit(group, "cpu.cfs_quota_us", 0));
+        fmin(read_limit(group, "cpu.max", 0), read_limit(group, "cpu.cfs_quota_us", 0));
     const double period =
-        least(read_limit(group, "cpu.max", 1), read_limit(group, "cpu.cfs_period_us", 0));
+        fmin(read_limit(group, "cpu.max", 1), read_limit(group, "cpu.cfs_period_us", 0));
 
     return isinf(period) ? UNLIMITED : quota / period;
 }
@@ -53,7 +48,7 @@ static double limit_up_to_root(const char *mount, const char *controller, char *
     double limit = UNLIMITED;
     for (char *end = group + strlen(group); end; end = strrchr(group, '/')) {
         *end = '\0';
-        limit = least(limit, read_group(pcs_path("%s/%s%s", mount, controller, group).text));
+        limit = fmin(limit, read_group(pcs_path("%s/%s%s", mount, controller, group).text));
     }
     return limit;
 }
@@ -84,7 +79,7 @@ static double cgroup_limit(const char *membership, const char *mount, const char
     if (!in)
         return limit;
     while (fgets(line, sizeof line, in))
-        limit = least(limit, limit_of_line(line, mount, controller, read_group));
+        limit = fmin(limit, limit_of_line(line, mount, controller, read_group));
     fclose(in);
     return limit;
 }

@@ -1,11 +1,9 @@
 #include "sim/run/policy/interpreter.h"
 
-#include <fcntl.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/compare.h"
 
 /* Linux reads this much of a script's first line. */
 #define LINE_SIZE 256
@@ -47,15 +45,11 @@ static struct first_line parse_line(char *text)
 
 static struct first_line read_first_line(const char *path)
 {
-    char text[LINE_SIZE] = "";
-    const int file = open(path, O_RDONLY | O_CLOEXEC);
-    const bool is_script =
-        file >= 0 && read(file, text, sizeof text - 1) > 2 && strncmp(text, "#!", 2) == 0;
+    char text[LINE_SIZE];
 
-    if (file >= 0)
-        close(file);
+    pcs_path_read_start(path, text, sizeof text);
     text[strcspn(text, "\n")] = '\0';
-    return is_script ? parse_line(text + 2) : (struct first_line){.interpreter = ""};
+    return pcs_starts_with(text, "#!") ? parse_line(text + 2) : (struct first_line){};
 }
 
 bool pcs_policy_has_broken_first_line(const char *path)

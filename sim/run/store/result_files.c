@@ -7,6 +7,7 @@
 #include "analysis/results/manifest.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/compare.h"
 #include "sim/scenario/data_digest.h"
 #include "sim/scenario/stored.h"
 
@@ -41,19 +42,14 @@ bool pcs_result_files_have_manifest(const char *folder)
     return manifest.is_ours;
 }
 
-static bool is_form_of(const struct pcs_result_file *file, const char *name)
-{
-    return strncmp(file->name, name, strlen(name)) == 0;
-}
-
 static bool is_ours(const char *folder, const struct pcs_manifest *manifest,
                     const struct pcs_result_file *file)
 {
     /* A host file has no signature. It comes with a platform file, or from a run under SMPI. */
-    if (is_form_of(file, PCS_HOSTS_TXT))
+    if (pcs_starts_with(file->name, PCS_HOSTS_TXT))
         return pcs_result_has_file(folder, PCS_PLATFORM_XML) ||
                strcmp(manifest->machine, "smpi") == 0;
-    return (is_form_of(file, PCS_PLATFORM_XML) &&
+    return (pcs_starts_with(file->name, PCS_PLATFORM_XML) &&
             pcs_yaml_find(&manifest->keys, "platform_file")) ||
            has_signature(folder, file);
 }

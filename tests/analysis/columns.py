@@ -15,6 +15,10 @@ REVISED = ["staleness_mean_flushed", "metrics_revision"]
 LAST = ["on_time_share", "staleness_p99", "words_per_step", "words_bound"]
 
 
+def prefixed(names):
+    return [f"user.{name}" for name in names]
+
+
 class Columns(Case):
     def run_job(self, *options, **keys):
         self.pcollsim("run", self.write("job.yaml", {**JOB, **keys}), "-o", "run", "--force",
@@ -116,7 +120,8 @@ class Columns(Case):
         def mine(i):
             return [f"{name} {i}" for name in NEW] if i else NEW
 
-        expected = [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())]
+        expected = [",".join([line, *(mine(i) if i else prefixed(NEW))])
+                    for i, line in enumerate(clean.splitlines())]
         for change in (lambda i, cells: cells[:-12] + mine(i), lambda i, cells: cells + mine(i),
                        lambda i, cells: mine(i) + cells):
             Path("sweep/results.csv").write_text(clean)
@@ -139,7 +144,8 @@ class Columns(Case):
                 self.sweep(JOB, KINDS)
                 self.assertEqual(
                     Path("sweep/results.csv").read_text().splitlines(),
-                    [",".join([line, *mine(i)]) for i, line in enumerate(clean.splitlines())])
+                    [",".join([line, *(mine(i) if i else prefixed(names))])
+                     for i, line in enumerate(clean.splitlines())])
                 self.assertEqual(self.value(REVISED[0], "sync", "sweep"), 0)
 
 

@@ -141,7 +141,7 @@ class Window(Case):
         for _ in range(2):
             self.sweep(SLOW_START, KINDS)
             header, _, solo = Path("sweep/results.csv").read_text().splitlines()
-            self.assertTrue(header.endswith(",words_bound,throughput_job"))
+            self.assertTrue(header.endswith(",words_bound,user.throughput_job"))
             self.assertTrue(solo.endswith(",mine 2"))
             self.assert_near(self.value("goodput", "solo", "sweep/results.csv"), 130.4)
 

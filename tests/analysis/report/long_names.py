@@ -106,9 +106,11 @@ class Report(Case):
         parent = "/".join(["d" * 200] * 3)
         job = self.write("job.yaml", {**JOB, "workload": {"compute": lognormal("1ms", 0.1)}})
         for name in "first", "second":
-            self.pcollsim("run", job, "-o", f"{parent}/{name}")
+            self.pcollsim("run", job, "--set=output.trace=summary", "-o", f"{parent}/{name}")
+        summary = Path(parent, "second/summary.csv")
+        summary.write_text(summary.read_text().replace(read(summary)[0]["sim_time_s"], "9"))
         message = self.refused("report", f"{parent}/first", f"{parent}/second")
-        self.assertRegex(message, r"\.\.\..*d/first \(\w+\), expected each run once")
+        self.assertRegex(message, r"\.\.\..*d/first \(\w+\), but with other figures")
 
 
 if __name__ == "__main__":

@@ -20,7 +20,7 @@ equal "$(values edited/summary.csv skipped)" 5
 # An old folder gives the rule that ran, which under SMPI was the kind's default.
 sed -i '/^format:/d; /in_place/d' {built-in,smpi}/scenario.yaml
 old_id=$(sha256sum < built-in/scenario.yaml | cut -c -16)
-sed -i "s/$id/$old_id/" {built-in,smpi}/manifest.yaml
+sed -i "s/$id/$old_id/; s/^program: .*/program: 1.1.0/" {built-in,smpi}/manifest.yaml
 call 0 run built-in/scenario.yaml -o again
 identical built-in/summary.csv again/summary.csv
 call 0 run smpi/scenario.yaml -o again --force

@@ -52,6 +52,23 @@ class Stragglers(ImportCase):
         self.refuses("The suspect is rank 3,", LOGS / "late-timer.csv", "--only-ranks", "1-3")
         self.assertEqual(compare(LOGS / "late-timer.csv", "--times-are-compute")[0], 0)
 
+    def test_a_slow_phase_beside_whole_steps_is_named(self):
+        def refusal(phase, ranks, slow_ms):
+            log = log_of(f"step_ms,{phase}", ranks, 16,
+                         lambda r, s: (400 + 7 * (s % 5), 9 + slow_ms(r, s)))
+            result = pcollsim("workload", "import", log)
+            self.assertEqual(result.returncode, 2)
+            return " ".join(result.stderr.split())
+        for phase in "data_ms", "optimizer_ms":
+            message = refusal(phase, 4, lambda r, s: 131 * (r == 1))
+            self.assertIn(f"{phase} is 140.0 ms on rank 1, and 9.0 ms on the others", message)
+            self.assertNotIn("do not show", message)
+        self.assertIn("on ranks 0, 1, 2, 3 and 2 more,",
+                      refusal("data_ms", 12, lambda r, s: 131 * (r < 6)))
+        for slow_ms in lambda r, s: 8 * (r == 1), lambda r, s: 380 * (r == 1 and s in (0, 7)):
+            self.assertIn("do not show which rank is slow", refusal("data_ms", 4, slow_ms))
+        self.assertRegex(compare(LOGS / "loader-only.csv")[1], "data_ms is [0-9.]+ ms on rank 3,")
+
     def test_traces_of_scenarios(self):
         def describe(name, code):
             result = pcollsim("workload", f"{{distribution: trace, file: {LOGS / name}}}")

@@ -70,7 +70,10 @@ class GpuJob:
                                    for rank in RANKS]
 
     def reduce_bucket(self):
-        if "sequence" in self.traits:
+        if "gather" in self.traits:
+            self.reduce("Gather", "all")
+            self.reduce("Scatter", "all")
+        elif "sequence" in self.traits:
             self.reduce("ReduceScatter", "inner", 4_000_000)
             self.wait("inner")
             self.reduce("AllReduce", "outer")
@@ -179,6 +182,12 @@ class Profiles(ImportCase):
     def test_a_sharded_optimizer_rules_out_not_waiting(self):
         answer = pcollsim("compare", GpuJob("zero").write()).stdout
         self.assertIn("The sharded optimizer rules out not waiting", answer)
+
+    def test_other_collectives_of_gradients_are_named(self):
+        self.refuses("only these collectives: gather, scatter; expected", GpuJob("gather").write())
+        self.refuses("gather, scatter, all_reduce of other values;",
+                     GpuJob("gather", "loss").write())
+        self.refuses("no two steps in a row", GpuJob("logs").write(steps=1))
 
     def test_known_faults(self):
         truth = {(0, step): s for step, s in enumerate([0.116, 0.134, 0.131, 0.128])}

@@ -128,6 +128,27 @@ static const char *find_missing(const struct pcs_kineto *k)
            "ProfilerActivity.CPU and without CUDA graphs";
 }
 
+/* @return the names of the collectives, or "" if any collective reduces gradients */
+static const char *list_other_collectives(const struct pcs_kineto *k, struct pcs_import *import)
+{
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary seen = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string list = {};
+
+    for (size_t i = 0; i < k->collectives_n; i++) {
+        const struct pcs_kineto_collective *c = &k->collectives[i];
+        const char *name = c->operation == PCS_KINETO_POINT_TO_POINT ? "send or recv" : c->name;
+        const bool is_reduction =
+            c->operation == PCS_KINETO_ALLREDUCE || c->operation == PCS_KINETO_REDUCE_SCATTER;
+        const int known = seen.n;
+        if (c->is_gradient)
+            return "";
+        if (pcs_dictionary_add_text(&seen, name) == known)
+            pcs_string_add(&list, "%s%s%s", pcs_string_separator(&list, ", "), name,
+                           is_reduction ? " of other values" : "");
+    }
+    return pcs_import_keep(import, &list);
+}
+
 static int refuse_nothing(const struct pcs_kineto *k, const char *file, struct pcs_import *import)
 {
     if ((double)k->found < PCS_KINETO_COMPLETE * (double)k->launched)
@@ -140,6 +161,12 @@ static int refuse_nothing(const struct pcs_kineto *k, const char *file, struct p
             import, file,
             "%zu steps have kernels with a zero timestamp, expected two steps in a row without any",
             k->untimed_steps);
+    const char *others = list_other_collectives(k, import);
+    if (*others)
+        return pcs_import_refuse(import, file,
+                                 "the profile has only these collectives: %s; expected a job that "
+                                 "sums its gradients with all_reduce or reduce_scatter",
+                                 others);
     return pcs_import_refuse(
         import, file,
         "no two steps in a row that reduce the same gradients, expected a complete profile of "

@@ -75,6 +75,7 @@ struct pcs_list_meaning {
     int owner;                        /**< the innermost object that is a record or has a rank */
     char rank[PCS_LISTS_PATH_SIZE];   /**< from keys such as "rank3", or empty */
     char number[PCS_LISTS_PATH_SIZE]; /**< from a key such as "3" or a position, or empty */
+    bool numbers_ranks;               /**< a key such as "gpus" says that the numbers are ranks */
     bool is_position;                 /**< the number is a position in a list of lists */
 };
 

@@ -9,6 +9,7 @@
 #include "workloads/import/lists/lists.h"
 
 #define DIGITS "0123456789"
+#define RANK_WORDS " rank ranks worker workers gpu gpus process processes "
 #define WRAPPERS " result results history ranks rank workers "
 
 static void append(char *text, size_t size, const char *separator, const char *more)
@@ -85,7 +86,10 @@ static void find_name(const char *path, size_t owner_length, const char *column,
 
     strcpy(copy, path);
     for (char *key = strtok_r(copy, "/", &rest); key; key = strtok_r(NULL, "/", &rest)) {
-        if (!take_number(key, meaning))
+        const bool is_number = take_number(key, meaning);
+        /* "worker3" can be a host with numbered ranks, but "rank3" cannot. */
+        meaning->numbers_ranks |= pcs_log_has_word(key, is_number ? " worker " : RANK_WORDS);
+        if (!is_number)
             keys[n++] = key;
     }
     n -= n > 1 && pcs_log_name_read(keys[n - 1]).role == PCS_LOG_VALUE;

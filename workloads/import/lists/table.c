@@ -8,7 +8,6 @@
 #include "workloads/import/lists/lists.h"
 
 #define COLUMNS_MAX 256
-#define RANK_WORDS " rank ranks worker workers gpu gpus process processes "
 
 struct member {
     int next; /* in its group, or -1 */
@@ -138,22 +137,58 @@ static int leave_out(struct table *t, int list, int main)
     return 0;
 }
 
+/* @return whether other files may have the lists of other ranks */
+static bool has_siblings(const struct pcs_import *import)
+{
+    int n = 0;
+
+    for (int i = 0; i < import->files_n && n < 2; i++)
+        n += import->files[i].format == PCS_FORMAT_LISTS || !import->files[i].is_optional;
+    return n > 1;
+}
+
+/* Among several files, names such as gpu3.json and rank3/times.json count as well. */
+static bool is_file_of_rank(const struct table *t)
+{
+    const char *path = t->sheet->file, *base = strrchr(path, '/'), *folder = base ? base : path;
+
+    while (folder > path && folder[-1] != '/')
+        folder--;
+    return pcs_log_name_read(base ? base : path).is_global ||
+           (has_siblings(t->import) && pcs_log_name_read(folder).about[0] &&
+            pcs_log_has_word(folder, " rank worker gpu process "));
+}
+
+static const char *advise(const struct table *t, bool lists_name_rank)
+{
+    if (lists_name_rank)
+        return ", with one list each, or --step-column row if they are epochs";
+    if (has_siblings(t->import))
+        return ", or " PCS_IMPORT_EPOCH_LISTS_ADVICE;
+    return is_file_of_rank(t)
+               ? ", --rank-column rank if they are ranks, or --step-column row if they are epochs"
+               : ", or --rank-column rank";
+}
+
 /* A key such as "3" is a rank only if nothing else is, and if it cannot well be a step.
  * @return the role of the number, or PCS_LOG_OTHER with an error */
 static enum pcs_log_role read_number(struct table *t, int list, const struct pcs_list_meaning *m)
 {
+    const struct pcs_import_options *options = t->import->options;
     const struct pcs_list *item = &t->lists->items[list];
-    const char *path = t->lists->pool + item->path, *base = strrchr(t->sheet->file, '/');
-    const bool is_named = pcs_log_has_word(path, RANK_WORDS);
-    const bool has_rank = m->rank[0] || m->keys[PCS_LOG_RANK] || m->keys[PCS_LOG_LOCAL_RANK] ||
-                          pcs_log_name_read(base ? base : t->sheet->file).is_global;
+    const char *path = t->lists->pool + item->path;
+    const bool is_named = m->numbers_ranks;
+    const bool lists_name_rank = m->rank[0] || m->keys[PCS_LOG_RANK];
+    const bool has_rank = lists_name_rank || m->keys[PCS_LOG_LOCAL_RANK] || is_file_of_rank(t);
 
-    if (t->import->options->rank_column && !m->rank[0] && !m->keys[PCS_LOG_RANK])
+    if (options->rank_column && !lists_name_rank)
         return PCS_LOG_RANK;
     if (pcs_log_has_word(path, " epoch epochs ") && !is_named && !strchr(m->number, ':'))
         return PCS_LOG_EPOCH;
     if (is_named && !m->is_position)
         return PCS_LOG_RANK;
+    if (has_rank && options->step_column && strcmp(options->step_column, "row") == 0)
+        return PCS_LOG_EPOCH;
     if (!has_rank && (is_named || !m->is_position) && (size_t)t->group_keys.n < item->n) {
         pcs_import_note(t->import, "each of the numbered lists is taken as one rank");
         return PCS_LOG_RANK;
@@ -161,9 +196,7 @@ static enum pcs_log_role read_number(struct table *t, int list, const struct pcs
     pcs_sheet_refuse_at(t->sheet, item->line, 1,
                         "the numbered lists of %s can be ranks, epochs or steps; expected keys "
                         "such as \"rank0\"%s",
-                        name_of(t, list),
-                        m->rank[0] || m->keys[PCS_LOG_RANK] ? ", with one list each"
-                                                            : ", or --rank-column rank");
+                        name_of(t, list), advise(t, lists_name_rank));
     return PCS_LOG_OTHER;
 }
 
@@ -178,6 +211,7 @@ static int add_keys(struct table *t, struct sources *sources, int list, struct p
     const enum pcs_log_role numbered = m->number[0] ? read_number(t, list, m) : PCS_LOG_KEYS;
     if (numbered == PCS_LOG_OTHER)
         return -1;
+    t->import->has_numbered_ranks |= numbered == PCS_LOG_RANK;
     if (m->rank[0])
         m->keys[numbered == PCS_LOG_RANK ? PCS_LOG_NODE : PCS_LOG_RANK] = m->rank;
     if (numbered != PCS_LOG_KEYS)

@@ -89,6 +89,12 @@ class Stragglers(ImportCase):
         faulty = write("faulty.csv", log.read_text().replace(",199.3", ",-1"))
         self.gives(computing, faulty, "--column", "compute_ms")
 
+    def test_a_sum_starts_with_a_name(self):
+        log = log_of("step_ms,wait_ms,-x_ms", 2, 9, lambda r, s: (400, 90 * r + s, 310))
+        for value in "-wait_ms", "- wait_ms", "-wait_ms+step_ms", "step_ms+-wait_ms", "+step_ms":
+            self.refuses("--column has no name before [-+]", log, f"--column={value}")
+        self.says("column -x_ms\n", log, "--column=-x_ms", "--times-are-compute")
+
     def test_no_disproved_column_is_suggested(self):
         rows = [line.split(",") for line in (LOGS / "ar.csv").read_text().splitlines()[1:]]
 

@@ -155,8 +155,15 @@ static int add_value(struct reading *r, const struct pcs_labelled_value *value)
             return 1;
         }
     }
-    if (r->n < RECORD_VALUES_MAX)
-        r->values[r->n++] = value;
+    /* Half of the room is reserved for keys and times. */
+    const struct pcs_console_label *added = &r->lines->vocabulary.labels[value->phrase.label];
+    if (!added->is_key && !added->is_time && 2 * r->n >= RECORD_VALUES_MAX)
+        return 0;
+    if (r->n == RECORD_VALUES_MAX)
+        return pcs_sheet_refuse_at(r->sheet, r->number, value->offset,
+                                   "too many different labels, expected at most %d",
+                                   RECORD_VALUES_MAX);
+    r->values[r->n++] = value;
     return 0;
 }
 

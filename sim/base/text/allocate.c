@@ -26,9 +26,14 @@ void *pcs_or_exit(void *memory)
     return memory;
 }
 
+void *pcs_try_allocate(size_t n, size_t size)
+{
+    return calloc(n > 0 ? n : 1, size);
+}
+
 void *pcs_allocate(size_t n, size_t size)
 {
-    return pcs_or_exit(calloc(n > 0 ? n : 1, size));
+    return pcs_or_exit(pcs_try_allocate(n, size));
 }
 
 void pcs_free(void *address_of_pointer)

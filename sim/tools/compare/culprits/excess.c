@@ -5,7 +5,10 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include <gsl/gsl_sort_double.h>
 #include <gsl/gsl_statistics_double.h>
+
+#include "sim/base/text/allocate.h"
 
 /* A stall that spans a few steps counts as one event, unless the log would have too few blocks. */
 #define BLOCK_STEPS 4
@@ -17,6 +20,24 @@
  */
 #define FIRST_TILT 8
 #define TILTS 32
+
+/* Bounds on the probability that a test accuses one of equal ranks. The real probability is about a
+ * tenth of the bound, but reaches it in a short log. */
+#define CHANCE 0.02
+#define CHANCE_OF_FURTHER_TESTS 0.004
+#define SHORT_LOG_STEPS 32
+
+/* Blocks grow while the ordinary units are slow for longer than a block. A longer spell than the
+ * longest block counts as a fault in any job. */
+#define CORRELATION_MAX 0.15
+#define GROWN_BLOCK_STEPS 32
+#define GROWN_BLOCKS_MIN 6
+/* Units with this part of the greatest surplus are not ordinary, and neither are the first few. */
+#define SURPLUS_PART 0.5
+#define LEADING_UNITS 3
+
+/* Each rank of a slow node has at least this part of the node's surplus. */
+#define MEMBER_PART 0.5
 
 static void add_step(struct pcs_excess *tables, const double *times_s, size_t step, double *scratch)
 {
@@ -37,36 +58,29 @@ int pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS], const struct pcs
     const size_t steps = times->steps, shortest = howmany(steps, BLOCKS_MAX);
     const size_t block_steps = MAX(MIN(BLOCK_STEPS, steps / BLOCKS_MIN), shortest);
     const size_t blocks = howmany(steps, block_steps);
-    double *scratch = calloc(times->ranks, sizeof *scratch);
-    int rc = scratch ? 0 : -1;
+    [[gnu::cleanup(pcs_free)]] double *scratch = PCS_TRY_NEW(double, times->ranks);
 
-    for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++) {
+    for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++)
         tables[kind] = (struct pcs_excess){times->ranks, blocks, block_steps,
-                                           calloc(blocks * times->ranks, sizeof(double))};
-        if (!tables[kind].sums_s)
-            rc = -1;
-    }
-    for (size_t t = 0; rc == 0 && t < steps; t++)
+                                           PCS_TRY_NEW(double, blocks * times->ranks)};
+    if (!scratch || !tables[PCS_EXCESS_WHOLE].sums_s || !tables[PCS_EXCESS_CAPPED].sums_s)
+        return -1;
+    for (size_t t = 0; t < steps; t++)
         add_step(tables, &times->at[t * times->ranks], t, scratch);
-    free(scratch);
-    return rc;
+    return 0;
 }
 
-int pcs_excess_init_units(struct pcs_excess *units, const struct pcs_excess *ranks, size_t size)
+/* @param units  has zeroed sums, and @p size ranks in each unit */
+static void join_ranks(const struct pcs_excess *units, const struct pcs_excess *ranks, size_t size)
 {
-    *units = *ranks;
-    units->units = ranks->units / size;
-    units->sums_s = calloc(units->blocks * units->units, sizeof *units->sums_s);
-    if (!units->sums_s)
-        return -1;
     for (size_t b = 0; b < units->blocks; b++)
         for (size_t r = 0; r < units->units * size; r++)
             units->sums_s[b * units->units + r / size] +=
                 ranks->sums_s[b * ranks->units + r] / (double)size;
-    return 0;
 }
 
-void pcs_excess_double_blocks(struct pcs_excess *table)
+/* Join each two blocks into one. */
+static void double_blocks(struct pcs_excess *table)
 {
     const size_t units = table->units;
 
@@ -79,10 +93,10 @@ void pcs_excess_double_blocks(struct pcs_excess *table)
     table->block_steps *= 2;
 }
 
-void pcs_excess_fini(struct pcs_excess *table)
+void pcs_excess_fini(struct pcs_excess (*tables)[PCS_EXCESS_KINDS])
 {
-    free(table->sums_s);
-    table->sums_s = NULL;
+    for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++)
+        free((*tables)[kind].sums_s);
 }
 
 double pcs_excess_total_s(const struct pcs_excess *table, size_t unit)
@@ -111,8 +125,9 @@ static double log_moment(const struct pcs_excess *table, double tilt)
 }
 
 /* This is Chernoff's bound, which also holds where a few long pauses make up the totals. Every tilt
- * gives a valid bound, and there is a single minimum. */
-double pcs_excess_bound_s(const struct pcs_excess *table, double chance)
+ * gives a valid bound, and there is a single minimum.
+ * @return a total that any of equal units exceeds with a probability of at most @p chance */
+static double find_bound_s(const struct pcs_excess *table, double chance)
 {
     const double surprise = log((double)table->units / chance);
     double variance = 0, bound_s = INFINITY;
@@ -131,4 +146,143 @@ double pcs_excess_bound_s(const struct pcs_excess *table, double chance)
         tilt /= M_SQRT2;
     }
     return bound_s;
+}
+
+/* Set each unit's total minus the median total. */
+static void find_surpluses(const struct pcs_excess *table, double *surplus_s)
+{
+    for (size_t u = 0; u < table->units; u++)
+        surplus_s[u] = pcs_excess_total_s(table, u);
+    const double usual_s = gsl_stats_select(surplus_s, 1, table->units, (table->units - 1) / 2);
+    for (size_t u = 0; u < table->units; u++)
+        surplus_s[u] = pcs_excess_total_s(table, u) - usual_s;
+}
+
+/* ---- the length of a block ------------------------------------------------------------------- */
+
+struct ordinary_units {
+    size_t *at, n;
+    double *means_s; /* of a block's sum, for each of them */
+};
+
+static void choose_ordinary(const struct pcs_excess *table, const double *surplus_s,
+                            struct ordinary_units *ordinary)
+{
+    const size_t units = table->units, leading = MAX(MIN(LEADING_UNITS, units / 8), 1);
+    double leading_s[LEADING_UNITS];
+
+    gsl_sort_largest(leading_s, leading, surplus_s, 1, units);
+    const double limit_s = fmin(SURPLUS_PART * leading_s[0], leading_s[leading - 1]);
+    for (size_t u = 0; u < units; u++)
+        if (surplus_s[u] < limit_s)
+            ordinary->at[ordinary->n++] = u;
+}
+
+/* @return whether a unit that is slow in one block tends to be so in the next */
+static bool has_spells(const struct pcs_excess *table, const struct ordinary_units *ordinary)
+{
+    const double n = (double)ordinary->n, blocks = (double)table->blocks;
+    double products = 0, squares = 0, last_common_s = 0;
+
+    for (size_t i = 0; i < ordinary->n; i++)
+        ordinary->means_s[i] = pcs_excess_total_s(table, ordinary->at[i]) / blocks;
+    for (size_t b = 0; b < table->blocks; b++) {
+        const double *sums_s = &table->sums_s[b * table->units];
+        const double *last_s = b > 0 ? sums_s - table->units : NULL;
+        double common_s = 0;
+        for (size_t i = 0; i < ordinary->n; i++)
+            common_s += (sums_s[ordinary->at[i]] - ordinary->means_s[i]) / n;
+        for (size_t i = 0; i < ordinary->n; i++) {
+            const size_t u = ordinary->at[i];
+            const double own_s = sums_s[u] - ordinary->means_s[i] - common_s;
+            squares += own_s * own_s;
+            products += last_s ? own_s * (last_s[u] - ordinary->means_s[i] - last_common_s) : 0;
+        }
+        last_common_s = common_s;
+    }
+    /* Subtracting a unit's mean lowers the correlation by 1 / blocks. */
+    return ordinary->n > 1 &&
+           products > squares * (fmax(CORRELATION_MAX, 2 / sqrt(n * blocks)) - 1 / blocks);
+}
+
+static int grow_blocks(struct pcs_excess *table, const double *surplus_s)
+{
+    [[gnu::cleanup(pcs_free)]] size_t *at = PCS_TRY_NEW(size_t, table->units);
+    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_TRY_NEW(double, table->units);
+    struct ordinary_units ordinary = {.at = at, .means_s = means_s};
+
+    if (!at || !means_s)
+        return -1;
+    choose_ordinary(table, surplus_s, &ordinary);
+    while (table->block_steps < GROWN_BLOCK_STEPS && table->blocks / 2 >= GROWN_BLOCKS_MIN &&
+           has_spells(table, &ordinary))
+        double_blocks(table);
+    return 0;
+}
+
+/* ---- the tests ------------------------------------------------------------------------------- */
+
+struct test {
+    const struct pcs_excess *ranks;
+    const double *rank_surplus_s;
+    size_t size; /* of a unit */
+    double chance;
+};
+
+static void accuse(const struct test *test, size_t unit, double *found_s)
+{
+    const double *members_s = &test->rank_surplus_s[unit * test->size];
+    const double mean_s = gsl_stats_mean(members_s, 1, test->size);
+
+    if (gsl_stats_min(members_s, 1, test->size) < MEMBER_PART * mean_s)
+        return;
+    for (size_t r = unit * test->size; r < (unit + 1) * test->size; r++)
+        found_s[r] = fmax(found_s[r], mean_s);
+}
+
+static int run_test(const struct test *test, double *found_s)
+{
+    const size_t units_n = test->ranks->units / test->size;
+
+    if (units_n < 2 || test->ranks->units % test->size != 0)
+        return 0;
+    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_TRY_NEW(double, units_n);
+    [[gnu::cleanup(pcs_free)]] double *sums_s = PCS_TRY_NEW(double, test->ranks->blocks *units_n);
+    struct pcs_excess units = {units_n, test->ranks->blocks, test->ranks->block_steps, sums_s};
+    if (!surplus_s || !sums_s)
+        return -1;
+    join_ranks(&units, test->ranks, test->size);
+    find_surpluses(&units, surplus_s);
+    if (grow_blocks(&units, surplus_s) < 0)
+        return -1;
+    /* Spells that are longer than the grown blocks make the bound too low. */
+    const bool has_grown = units.block_steps > test->ranks->block_steps;
+    const double bound_s = find_bound_s(&units, has_grown ? CHANCE_OF_FURTHER_TESTS : test->chance);
+    for (size_t u = 0; u < units_n; u++)
+        if (pcs_excess_total_s(&units, u) > bound_s)
+            accuse(test, u, found_s);
+    return 0;
+}
+
+int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                             double *surplus_s)
+{
+    const size_t sizes[] = {1, node_ranks > 0 ? node_ranks : PCS_NODE_RANKS_USUAL,
+                            PCS_NODE_RANKS_SMALL};
+    const size_t sizes_n = node_ranks == 0 ? 3 : MIN(node_ranks, 2);
+    [[gnu::cleanup(pcs_excess_fini)]] struct pcs_excess tables[PCS_EXCESS_KINDS] = {};
+    [[gnu::cleanup(pcs_free)]] double *rank_surplus_s = PCS_TRY_NEW(double, times->ranks);
+    int rc = pcs_excess_init(tables, times) == 0 && rank_surplus_s ? 0 : -1;
+
+    for (int kind = 0; rc == 0 && kind < PCS_EXCESS_KINDS; kind++) {
+        find_surpluses(&tables[kind], rank_surplus_s);
+        for (size_t i = 0; rc == 0 && i < sizes_n; i++) {
+            const bool is_main =
+                kind == PCS_EXCESS_WHOLE && i < 2 && times->steps >= SHORT_LOG_STEPS;
+            const struct test test = {&tables[kind], rank_surplus_s, sizes[i],
+                                      is_main ? CHANCE : CHANCE_OF_FURTHER_TESTS};
+            rc = run_test(&test, surplus_s);
+        }
+    }
+    return rc;
 }

@@ -1,11 +1,16 @@
 /*
- * The time by which each rank exceeds the medians of the steps, summed over blocks of steps. Among
- * equal ranks, any rank could have had any other rank's sum of a block, which defines chance.
+ * Finds the ranks and nodes that are slower than chance explains. The time by which each rank
+ * exceeds the medians of the steps is summed over blocks of steps. Among equal ranks, any rank
+ * could have had any other rank's sum of a block, which defines chance.
  */
 #ifndef PCS_COMPARE_CULPRITS_EXCESS_H
 #define PCS_COMPARE_CULPRITS_EXCESS_H
 
 #include <stddef.h>
+
+/** If the size of a node is unknown, it is taken to be one of these. */
+#define PCS_NODE_RANKS_USUAL 8
+#define PCS_NODE_RANKS_SMALL 4
 
 /** Borrowed compute times, at [step * ranks + rank]. */
 struct pcs_step_times {
@@ -27,18 +32,17 @@ struct pcs_excess {
 
 /** @return 0, or -1 when there is no memory; in both cases all tables must be released */
 int pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS], const struct pcs_step_times *times);
-
-/** Make a table whose units have @p size ranks each. @return as pcs_excess_init() */
-int pcs_excess_init_units(struct pcs_excess *units, const struct pcs_excess *ranks, size_t size);
-
-/** Join each two blocks into one. */
-void pcs_excess_double_blocks(struct pcs_excess *table);
-
-void pcs_excess_fini(struct pcs_excess *table);
+void pcs_excess_fini(struct pcs_excess (*tables)[PCS_EXCESS_KINDS]);
 
 double pcs_excess_total_s(const struct pcs_excess *table, size_t unit);
 
-/** @return a total that any of equal units exceeds with a probability of at most @p chance */
-double pcs_excess_bound_s(const struct pcs_excess *table, double chance);
+/**
+ * @param node_ranks  consecutive ranks that share a node; 0 if that is unknown
+ * @param surplus_s   [ranks], zeroed: a suspect gets the time by which its excess is above the
+ *                    usual one. The ranks of a suspected node get the same value.
+ * @return 0, or -1 when there is no memory
+ */
+int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                             double *surplus_s);
 
 #endif

@@ -7,8 +7,6 @@
 
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/tools/compare/culprits/suspects.h"
-
 /* Suspects are added in tiers, each with half the surplus of the one before. The first tiers that
  * save this part of what all would save are named. */
 #define TIERS 5

@@ -1,6 +1,6 @@
 /*
  * The ranks and nodes whose repair would save time beyond chance. sim/tools/compare/README.md
- * has the method: suspects.h tests for chance, and repair.h finds the times after a repair.
+ * has the method: excess.h tests for chance, and repair.h finds the times after a repair.
  */
 #ifndef PCS_COMPARE_CULPRITS_SLOW_RANKS_H
 #define PCS_COMPARE_CULPRITS_SLOW_RANKS_H

@@ -6,7 +6,7 @@
 #include <criterion/new/assert.h>
 #include <math.h>
 
-#include "sim/tools/compare/steps/rounding.h"
+#include "sim/tools/compare/steps/step_log.h"
 
 enum { RANKS = 8, STEPS = 200 };
 

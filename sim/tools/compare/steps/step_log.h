@@ -50,7 +50,7 @@ struct pcs_step_log {
     const bool *barriers; /**< borrowed from the table */
     /** [job_ranks]: borrowed factors of slow hosts, which only a sequence applies; may be NULL */
     const double *slowdowns;
-    double rounding_s; /**< the last digit, if ties were broken (rounding.h); or 0 */
+    double rounding_s; /**< the last digit, if ties were broken; or 0 */
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */
@@ -65,6 +65,10 @@ int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *tab
  */
 int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
                                double *times_s);
+
+/** Rounded times make ranks arrive at exactly the same moment, and all would count as on time. Real
+ *  ranks never do, so a log with many ties gets a little noise. It must have no copies yet. */
+int pcs_step_log_break_ties(struct pcs_step_log *log);
 
 /** Let the log stand for @p job_ranks ranks, which are at least as many as it has. */
 int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);

@@ -7,8 +7,9 @@
 
 #include "sim/run/results/run_finding.h"
 #include "sim/tools/compare/comparison.h"
-#include "sim/tools/compare/culprits/noise_parts.h"
 #include "sim/tools/compare/job/loop_costs.h"
+#include "sim/base/text/allocate.h"
+#include "workloads/distribution.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error)
@@ -144,6 +145,73 @@ static enum pcs_status run_bounds(struct pcs_comparison *c, struct pcs_trial tri
                                              : status;
 }
 
+/** @return whether a model has noise, and applies to a rank that is not slow */
+static bool has_lasting_noise(const struct pcs_delay_spec *model, const struct pcs_comparison *c)
+{
+    const size_t gpus = (size_t)pcs_drawn_gpus(&c->job.source), n = gpus * c->slow.ranks;
+
+    for (uint32_t i = 0; i < n; i++)
+        if (!pcs_slow_ranks_culprit_of(&c->slow, i / gpus) &&
+            pcs_selection_has(&model->selections[PCS_SELECTED_RANKS], i, (uint32_t)n) &&
+            (model->distribution != &pcs_slow_rank || i == model->parameters[0]))
+            return pcs_delay_find(model, &pcs_noise);
+    return false;
+}
+
+static size_t count_models(const struct pcs_delay_spec *model)
+{
+    size_t n = 1;
+
+    for (int i = 0; i < model->of_n; i++)
+        n += count_models(&model->of[i]);
+    return n;
+}
+
+/**
+ * Copy either the noise of a model or the rest. The unwanted parts are scaled by 0 instead of
+ * removed, so that the wanted ones keep their random numbers.
+ *
+ * @param room  the next free place for the copies of inner models; it advances past them
+ */
+static struct pcs_delay_spec select_parts(struct pcs_delay_spec *model,
+                                          const struct pcs_comparison *c, bool keeps_noise,
+                                          struct pcs_delay_spec **room)
+{
+    const bool has_noise = has_lasting_noise(model, c);
+    struct pcs_delay_spec copy = *model;
+
+    if (!has_noise || model->of_n == 0)
+        return (struct pcs_delay_spec){.distribution = &pcs_scale,
+                                       .parameters = {has_noise == keeps_noise},
+                                       .of = model,
+                                       .of_n = 1};
+    copy.of = *room;
+    *room += model->of_n;
+    for (int i = 0; i < model->of_n; i++)
+        copy.of[i] = select_parts(&model->of[i], c, keeps_noise, room);
+    return copy;
+}
+
+/**
+ * Split a model into the periodic noise that outlasts a repair, and all the rest, which includes
+ * noise that hits only slow ranks. Both results refer to parts of @p model.
+ *
+ * @param noise  becomes a sum of a first term, which is left for a table, and the noise
+ * @return the memory of both results, to free()
+ */
+static void *split_noise(struct pcs_delay_spec *model, const struct pcs_comparison *c,
+                            struct pcs_delay_spec *noise, struct pcs_delay_spec *rest)
+{
+    /* There are the two terms, and two copies of every model except the outermost one. */
+    struct pcs_delay_spec *terms = PCS_NEW(struct pcs_delay_spec, 2 * count_models(model));
+    struct pcs_delay_spec *room = terms + 2;
+
+    *noise = (struct pcs_delay_spec){.distribution = &pcs_sum, .of = terms, .of_n = 2};
+    terms[1] = select_parts(model, c, true, &room);
+    *rest = select_parts(model, c, false, &room);
+    return terms;
+}
+
 static enum pcs_status draw_gpus(const struct pcs_compare_job *job, uint64_t seed,
                                  struct pcs_rounds_work *gpus, struct pcs_error *error)
 {
@@ -166,11 +234,8 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
     struct pcs_scenario rule = *trial.rule;
     struct pcs_variant quiet = {0};
     struct pcs_rounds_work gpus = {0};
-    const struct pcs_noise_targets targets = {&c->slow, pcs_drawn_gpus(&c->job.source)};
-    void *compute =
-        pcs_noise_parts_split(&c->job.source.compute, targets, &rule.compute, &job.source.compute);
-    void *delay =
-        pcs_noise_parts_split(&c->job.source.delay, targets, &rule.delay, &job.source.delay);
+    [[gnu::cleanup(pcs_free)]] void *compute = split_noise(&c->job.source.compute, c, &rule.compute, &job.source.compute);
+    [[gnu::cleanup(pcs_free)]] void *delay = split_noise(&c->job.source.delay, c, &rule.delay, &job.source.delay);
     enum pcs_status status = pcs_variant_init(&quiet, &job, NULL, &trial.variant->spec, error);
 
     if (status == PCS_OK && pcs_drawn_gpus(&rule) > 1)
@@ -183,8 +248,6 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
         status = run_bounds(c, trial, &quiet.log, number, error);
     pcs_rounds_work_fini(&gpus);
     pcs_variant_fini(&quiet);
-    free(compute);
-    free(delay);
     return status;
 }
 

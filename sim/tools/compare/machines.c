@@ -25,13 +25,10 @@ static enum pcs_status calibrate(struct pcs_comparison *c, int rule, struct pcs_
 static enum pcs_status bound(const struct pcs_trial *trial, const struct pcs_segment *segment,
                              struct pcs_rounds_bounds *bounds, struct pcs_error *error)
 {
-    struct pcs_trial_input input;
-    enum pcs_status status = pcs_trial_input_init(&input, trial, segment, error);
+    [[gnu::cleanup(pcs_trial_input_fini)]] struct pcs_trial_input input = {};
+    const enum pcs_status status = pcs_trial_input_init(&input, trial, segment, error);
 
-    if (status == PCS_OK)
-        status = pcs_rounds_bound(&input.run, bounds, error);
-    pcs_trial_input_fini(&input);
-    return status;
+    return status == PCS_OK ? pcs_rounds_bound(&input.run, bounds, error) : status;
 }
 
 static void test_validity(void *context, size_t i, const atomic_bool *stop)

@@ -117,7 +117,7 @@ static enum pcs_status replay(struct pcs_comparison *c, struct pcs_trial trial,
                               struct pcs_answer_sample *sample, struct pcs_error *error)
 {
     struct pcs_sequence_spec spec = trial.variant->spec;
-    struct pcs_variant changed;
+    [[gnu::cleanup(pcs_variant_fini)]] struct pcs_variant changed = {};
 
     spec.is_balanced = is_balanced;
     enum pcs_status status = pcs_variant_init(&changed, &c->job, log, &spec, error);
@@ -126,10 +126,7 @@ static enum pcs_status replay(struct pcs_comparison *c, struct pcs_trial trial,
         status = calibrate_repaired(c, trial, error);
         trial.calibration = c->repaired_calibration;
     }
-    if (status == PCS_OK)
-        status = run_rule(c, 0, trial, NULL, sample, error);
-    pcs_variant_fini(&changed);
-    return status;
+    return status == PCS_OK ? run_rule(c, 0, trial, NULL, sample, error) : status;
 }
 
 /* Run the balanced and the repaired job of @p log. */
@@ -232,8 +229,8 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
 {
     struct pcs_compare_job job = c->job; /* Both copies share what they point to. */
     struct pcs_scenario rule = *trial.rule;
-    struct pcs_variant quiet = {0};
-    struct pcs_rounds_work gpus = {0};
+    [[gnu::cleanup(pcs_variant_fini)]] struct pcs_variant quiet = {};
+    [[gnu::cleanup(pcs_rounds_work_fini)]] struct pcs_rounds_work gpus = {};
     [[gnu::cleanup(pcs_free)]] void *compute = split_noise(&c->job.source.compute, c, &rule.compute, &job.source.compute);
     [[gnu::cleanup(pcs_free)]] void *delay = split_noise(&c->job.source.delay, c, &rule.delay, &job.source.delay);
     enum pcs_status status = pcs_variant_init(&quiet, &job, NULL, &trial.variant->spec, error);
@@ -243,12 +240,8 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
     trial.rule = &rule;
     trial.gpus = &gpus;
     if (status == PCS_OK && c->slow.n > 0 && pcs_compare_repair(c, &quiet.log) < 0)
-        status = pcs_compare_out_of_memory(error);
-    if (status == PCS_OK)
-        status = run_bounds(c, trial, &quiet.log, number, error);
-    pcs_rounds_work_fini(&gpus);
-    pcs_variant_fini(&quiet);
-    return status;
+        return pcs_compare_out_of_memory(error);
+    return status == PCS_OK ? run_bounds(c, trial, &quiet.log, number, error) : status;
 }
 
 /* ---- all rules ------------------------------------------------------------------------------- */
@@ -314,10 +307,9 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
     const struct pcs_compare_tasks tasks = {.work = simulate, .context = &turn, .sample = sample};
     const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
 
-    if (status != PCS_OK)
-        return status;
-    charge_new_samples(c, number);
-    return PCS_OK;
+    if (status == PCS_OK)
+        charge_new_samples(c, number);
+    return status;
 }
 
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
@@ -333,18 +325,15 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     /* If the copies are part of the log, other copies need another log. */
     const bool has_own_log =
         is_seed || (spec.shifts_levels && pcs_compare_stores_slow_hosts(&c->job));
-    struct pcs_variant variant;
-    enum pcs_status status =
+    [[gnu::cleanup(pcs_variant_fini)]] struct pcs_variant variant = {};
+    const enum pcs_status status =
         pcs_variant_init(&variant, &c->job, has_own_log ? NULL : &c->first.log, &spec, error);
 
     if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
         ((is_seed && pcs_compare_add_to_profile(c, &variant.log) < 0) ||
          (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
-        status = pcs_compare_out_of_memory(error);
-    if (status == PCS_OK)
-        status = run_variant(c, &variant, number, error);
-    pcs_variant_fini(&variant);
-    return status;
+        return pcs_compare_out_of_memory(error);
+    return status == PCS_OK ? run_variant(c, &variant, number, error) : status;
 }
 
 enum pcs_status pcs_compare_run_variants(struct pcs_comparison *c, struct pcs_error *error)

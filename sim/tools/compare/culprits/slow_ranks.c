@@ -7,6 +7,8 @@
 
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
+
 /* Suspects are added in tiers, each with half the surplus of the one before. The first tiers that
  * save this part of what all would save are named. */
 #define TIERS 5
@@ -47,7 +49,7 @@ static size_t measure_run(const struct pcs_slow_ranks *slow, const double *surpl
 /* Give each culprit room for its steps. @return that memory, or NULL */
 static bool *allocate_steps(struct pcs_culprit *culprits, size_t n, size_t steps)
 {
-    bool *memory = calloc(MAX(n, 1), steps * sizeof *memory);
+    bool *memory = PCS_TRY_NEW(bool, n *steps);
 
     for (size_t i = 0; memory && i < n; i++)
         culprits[i].is_slow = &memory[i * steps];
@@ -112,7 +114,8 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
         return 0;
     while (2 * count_from(surplus_s, slow->ranks, last_tier_s) > slow->ranks)
         last_tier_s *= 2;
-    double *repaired_s = take_culprits(slow, times, surplus_s, last_tier_s);
+    [[gnu::cleanup(pcs_free)]] double *repaired_s =
+        take_culprits(slow, times, surplus_s, last_tier_s);
     if (!repaired_s)
         return -1;
     const double measured_s = sum_slowest_s(times, repaired_s, surplus_s, INFINITY);
@@ -130,7 +133,6 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
     }
     const double pace_s = find_pace_s(times, times->at, surplus_s);
     slow->set_pace = pace_s >= (1 + PACE_GAIN_MIN) * find_pace_s(times, repaired_s, surplus_s);
-    free(repaired_s);
     if (!slow->set_pace && measured_s < (1 + PCS_REPAIR_GAIN_MIN) * least_s)
         pcs_slow_ranks_fini(slow);
     return 0;
@@ -139,15 +141,13 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
 int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
                         struct pcs_slow_ranks *slow)
 {
-    double *surplus_s = calloc(times->ranks, sizeof *surplus_s);
+    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_TRY_NEW(double, times->ranks);
 
     *slow = (struct pcs_slow_ranks){
         .ranks = times->ranks, .steps = times->steps, .node_ranks = node_ranks};
-    const int rc = surplus_s && pcs_excess_find_suspects(times, node_ranks, surplus_s) == 0
-                       ? choose_culprits(slow, times, surplus_s)
-                       : -1;
-    free(surplus_s);
-    return rc;
+    if (!surplus_s || pcs_excess_find_suspects(times, node_ranks, surplus_s) < 0)
+        return -1;
+    return choose_culprits(slow, times, surplus_s);
 }
 
 int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
@@ -194,17 +194,14 @@ void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
 double *pcs_slow_ranks_repair(const struct pcs_slow_ranks *slow, const struct pcs_step_times *times)
 {
     const size_t n = slow->culprits_n;
-    struct pcs_culprit *culprits = calloc(MAX(n, 1), sizeof *culprits);
+    [[gnu::cleanup(pcs_free)]] struct pcs_culprit *culprits = PCS_TRY_NEW(struct pcs_culprit, n);
 
     if (!culprits)
         return NULL;
     for (size_t i = 0; i < n; i++)
         culprits[i] = slow->culprits[i];
-    bool *slow_steps = allocate_steps(culprits, n, times->steps);
-    double *repaired_s = slow_steps ? pcs_repair(times, culprits, n) : NULL;
-    free(slow_steps);
-    free(culprits);
-    return repaired_s;
+    [[gnu::cleanup(pcs_free)]] bool *slow_steps = allocate_steps(culprits, n, times->steps);
+    return slow_steps ? pcs_repair(times, culprits, n) : NULL;
 }
 
 /* ---- what they are like ---------------------------------------------------------------------- */

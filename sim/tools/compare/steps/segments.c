@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
+
 struct block {
     uint32_t first;
     double waiting_s;
@@ -20,7 +22,7 @@ static int by_falling_waiting(const void *left, const void *right)
 
 static struct block *sort_blocks(const struct pcs_sequence *s, uint32_t block_steps, size_t n)
 {
-    struct block *blocks = calloc(n, sizeof *blocks);
+    struct block *blocks = PCS_TRY_NEW(struct block, n);
 
     if (!blocks)
         return NULL;
@@ -100,20 +102,19 @@ struct pcs_segment *pcs_segments_choose(const struct pcs_sequence *s,
     const uint32_t block = limits->block_steps;
     const uint32_t affordable = MAX(howmany(limits->total_steps, block), 1);
     const size_t blocks_n = howmany(s->steps, block);
-    struct block *blocks = sort_blocks(s, block, blocks_n);
+    [[gnu::cleanup(pcs_free)]] struct block *blocks = sort_blocks(s, block, blocks_n);
     struct pcs_segment *segments = blocks ? calloc(affordable, sizeof *segments) : NULL;
 
-    if (segments) {
-        struct pcs_segment segment = {
-            .steps = block, .end = s->steps, .padding = blocks[blocks_n / 2].first};
-        if (s->pass_steps <= affordable * block) {
-            segment.end = affordable * block / s->pass_steps * s->pass_steps;
-            *n = cover(limits, segment, segments);
-        } else {
-            *n = stratify(blocks, blocks_n, affordable, segment, segments);
-        }
+    if (!segments)
+        return NULL;
+    struct pcs_segment segment = {
+        .steps = block, .end = s->steps, .padding = blocks[blocks_n / 2].first};
+    if (s->pass_steps <= affordable * block) {
+        segment.end = affordable * block / s->pass_steps * s->pass_steps;
+        *n = cover(limits, segment, segments);
+    } else {
+        *n = stratify(blocks, blocks_n, affordable, segment, segments);
     }
-    free(blocks);
     return segments;
 }
 

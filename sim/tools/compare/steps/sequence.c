@@ -84,13 +84,11 @@ static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *s
 
 static int draw_shifts(struct pcs_sequence *s, gsl_rng *rng)
 {
-    uint8_t *groups = calloc(s->pass_steps, sizeof *groups);
+    [[gnu::cleanup(pcs_free)]] uint8_t *groups = PCS_TRY_NEW(uint8_t, s->pass_steps);
 
     for (uint32_t i = 0; groups && !s->shifts_levels && i < s->pass_steps; i++)
         groups[i] = s->log->copies.groups[s->order[i]];
-    const int rc = groups ? pcs_shifts_init(&s->shifts, groups, s->pass_steps, rng) : -1;
-    free(groups);
-    return rc;
+    return groups ? pcs_shifts_init(&s->shifts, groups, s->pass_steps, rng) : -1;
 }
 
 int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
@@ -104,8 +102,8 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                                .steps = steps,
                                .shifts_levels = spec->shifts_levels,
                                .is_balanced = spec->is_balanced,
-                               .order = calloc(n, sizeof *s->order),
-                               .loads = calloc(steps, sizeof *s->loads)};
+                               .order = PCS_TRY_NEW(uint32_t, n),
+                               .loads = PCS_TRY_NEW(struct pcs_step_load, steps)};
     if (!s->order || !s->loads)
         return -1;
     gsl_rng *rng = pcs_or_exit(pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0));
@@ -218,9 +216,9 @@ int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_s
 {
     const size_t ranks = (size_t)log->job_ranks, n = ranks * log->steps;
     double *times_s = calloc(n, sizeof *times_s);
-    double *before_s = calloc(ranks, sizeof *before_s);
+    [[gnu::cleanup(pcs_free)]] double *before_s = PCS_TRY_NEW(double, ranks);
     float *shares = log->backward_shares ? calloc(n, sizeof *shares) : NULL;
-    struct pcs_sequence s;
+    [[gnu::cleanup(pcs_sequence_fini)]] struct pcs_sequence s = {};
     const bool has_memory = pcs_sequence_init(&s, log, spec) == 0 && times_s && before_s &&
                             (shares || !log->backward_shares);
 
@@ -235,8 +233,6 @@ int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_s
         }
         log->at[t].load = pcs_step_load_of(step_s, ranks);
     }
-    pcs_sequence_fini(&s);
-    free(before_s);
     free(log->times_s);
     free(log->backward_shares);
     log->times_s = times_s;

@@ -104,8 +104,8 @@ static int combine(struct pcs_step_log *log, const struct pcs_time_table *table,
                    const struct pcs_job_layout *layout, int ranks)
 {
     const int members = pcs_job_layout_members(layout);
-    size_t *offsets = calloc((size_t)ranks * (size_t)members, sizeof *offsets);
-    double *members_s = calloc((size_t)members, sizeof *members_s);
+    [[gnu::cleanup(pcs_free)]] size_t *offsets = PCS_TRY_NEW(size_t, ranks *members);
+    [[gnu::cleanup(pcs_free)]] double *members_s = PCS_TRY_NEW(double, members);
     double *times_s = calloc((size_t)ranks * table->steps, sizeof *times_s);
     const bool has_memory = allocate(log, times_s, ranks, table->steps) == 0 && offsets &&
                             members_s && allocate_backward_shares(log, table->backward_shares) == 0;
@@ -119,8 +119,6 @@ static int combine(struct pcs_step_log *log, const struct pcs_time_table *table,
         if (log->backward_shares)
             combine_backward_shares(log, t, table, (size_t)members, offsets);
     }
-    free(offsets);
-    free(members_s);
     return has_memory ? 0 : -1;
 }
 

@@ -10,8 +10,16 @@
 
 #include "sim/base/text/allocate.h"
 #include "workloads/import/recordings/launch.h"
-#include "workloads/import/recordings/loop_remarks.h"
 #include "workloads/import/recordings/turns.h"
+
+/* The remarks name at most so many vectors. */
+#define VECTORS_NAMED 4
+
+/* What the steps of a loop contain of one vector. */
+struct share {
+    bool is_merged;
+    size_t calls; /* otherwise, the calls of all ranks whose waiting counts */
+};
 
 struct program {
     struct pcs_import *import;
@@ -21,7 +29,9 @@ struct program {
     struct pcs_loops *loops; /* of the index, with a vector for each name */
     int loop;
     const char *leader;
-    struct pcs_vector_share *shares; /* for each name */
+    struct pcs_file_path leader_path;
+    struct share *shares; /* for each name */
+    int merged_n;
     struct pcs_joint_steps joint;
 };
 
@@ -151,6 +161,107 @@ static int read_leader(const struct program *p)
     return rc;
 }
 
+/* ---- saying which vectors and calls the result covers ---------------------------------------- */
+
+typedef bool selector(const struct program *p, int vector);
+
+static bool is_merged(const struct program *p, int vector)
+{
+    return p->shares[vector].is_merged;
+}
+
+static bool is_waited_for(const struct program *p, int vector)
+{
+    return p->shares[vector].calls > 0;
+}
+
+static bool is_outside(const struct program *p, int vector)
+{
+    return pcs_loops_may_use(p->loops, p->loop, vector) && !is_merged(p, vector) &&
+           !is_waited_for(p, vector);
+}
+
+static bool outlasts_loop(const struct program *p, int vector)
+{
+    return pcs_loops_may_use(p->loops, p->loop, vector) && !is_merged(p, vector) &&
+           p->loops->vectors[vector].outlasts_loop;
+}
+
+static bool leads_other_loop(const struct program *p, int vector)
+{
+    return !pcs_loops_may_use(p->loops, p->loop, vector) &&
+           p->loops->leaders[p->loops->vectors[vector].loop] == vector;
+}
+
+static void name_vector(const struct program *p, int vector, struct pcs_string *out)
+{
+    const struct pcs_vector_use *use = &p->loops->vectors[vector];
+    const size_t ranks = (size_t)use->ranks_n, calls = (use->calls_n + ranks - 1) / ranks;
+    const size_t counted = (p->shares[vector].calls + ranks - 1) / ranks;
+
+    pcs_string_add(out, " %s (%s, ", p->names.items[vector], *use->rule ? use->rule : "sync");
+    if (counted > 0 && counted < calls)
+        pcs_string_add(out, "%zu of ", counted);
+    pcs_string_add(out, "%zu call%s)", calls, calls == 1 ? "" : "s");
+}
+
+/** Write a sentence about the loop that ends with the selected vectors, if there are any. */
+static void list(const struct program *p, selector *selects, const char *predicate,
+                 struct pcs_string *out)
+{
+    int n = 0;
+
+    for (int v = 0; v < p->loops->vectors_n; v++) {
+        if (!selects(p, v) || ++n > VECTORS_NAMED)
+            continue;
+        if (n == 1)
+            pcs_string_add(out, "%s %s:", p->leader_path.text, predicate);
+        else
+            pcs_string_add(out, ",");
+        name_vector(p, v, out);
+    }
+    if (n > VECTORS_NAMED)
+        pcs_string_add(out, " and %d more", n - VECTORS_NAMED);
+    if (n > 0)
+        pcs_string_add(out, ".");
+}
+
+static void remark_on_doubt(const struct program *p, bool is_distorted, struct pcs_string *out)
+{
+    list(p, outlasts_loop,
+         "covers only a part of its loop, because other vectors make steps without it", out);
+    if (out->length > 0)
+        pcs_string_add(out, " Open new vectors for each phase of the program.");
+    else if (is_distorted)
+        pcs_string_add(out,
+                       "The times of %s cannot be separated from those of the program's other "
+                       "loops. Run each loop in one piece, with a barrier before it.",
+                       p->leader_path.text);
+}
+
+static void add_remarks(const struct program *p, bool is_distorted)
+{
+    struct pcs_string *remarks = p->import->result->program.remarks;
+
+    if (p->merged_n > 1)
+        pcs_string_add(&remarks[PCS_REMARK_MERGED_VECTORS],
+                       "%s stands for %d vectors that were used together, with the waiting in all "
+                       "of them.%s",
+                       p->leader_path.text, p->merged_n,
+                       p->import->options->wants_calls
+                           ? ""
+                           : " A rule must apply to all, and one that skips steps needs them as "
+                             "the buckets of one vector.");
+    list(p, is_waited_for, "includes the waiting in vectors that are not its gradient",
+         &remarks[PCS_REMARK_OTHER_VECTORS]);
+    list(p, is_outside,
+         "leaves out vectors that are not its gradient and have no call between its steps",
+         &remarks[PCS_REMARK_OUTSIDE_VECTORS]);
+    list(p, leads_other_loop, "is only one loop of its program. The others are recorded beside it",
+         &remarks[PCS_REMARK_OTHER_LOOPS]);
+    remark_on_doubt(p, is_distorted, &remarks[PCS_REMARK_UNCLEAR_LOOP]);
+}
+
 /* ---- joining them ---------------------------------------------------------------------------- */
 
 static int merge_if_alike(struct program *p, int number)
@@ -170,6 +281,7 @@ static int merge_if_alike(struct program *p, int number)
         job->is_closed &= vector.is_closed;
         rc = pcs_joint_steps_merge(&p->joint, &vector);
         p->shares[number].is_merged = true;
+        p->merged_n++;
     }
     pcs_import_result_fini(&vector);
     return rc < 0 ? pcs_import_refuse_memory(p->import) : 0;
@@ -180,7 +292,7 @@ static int merge_vectors(struct program *p)
     struct pcs_import_result *job = p->import->result;
     const int leader = p->loops->leaders[p->loop];
 
-    job->program.step_vectors = 1;
+    job->program.step_vectors = p->merged_n = 1;
     job->program.step_bytes = job->gradient_bytes;
     p->shares[leader].is_merged = true;
     if (pcs_joint_steps_init(&p->joint, job) < 0)
@@ -219,26 +331,19 @@ static int join_vectors(struct program *p, const struct pcs_recording_files *fil
 
     if (find_loops(p) < 0)
         return -1;
-    p->shares = PCS_NEW(struct pcs_vector_share, p->names.items_n);
+    p->shares = PCS_NEW(struct share, p->names.items_n);
     choose_loop(p, &files->manifests);
     if (read_leader(p) < 0 || merge_vectors(p) < 0)
         return -1;
     add_others(p);
-    const struct pcs_file_path leader = path_of(p, 0, p->leader);
-    pcs_string_add(&program->leader, "%s", leader.text);
+    p->leader_path = path_of(p, 0, p->leader);
+    pcs_string_add(&program->leader, "%s", p->leader_path.text);
     program->loops_n = p->loops->n;
     const int is_distorted = pcs_turns_cut(&p->joint);
     if (is_distorted < 0 || pcs_joint_steps_finish(&p->joint, p->import) < 0)
         return pcs_import_refuse_memory(p->import);
-    const struct pcs_read_loop read = {.loops = p->loops,
-                                       .loop = p->loop,
-                                       .path = leader.text,
-                                       .names = p->names.items,
-                                       .shares = p->shares,
-                                       .is_distorted = is_distorted,
-                                       .is_for_report = p->import->options->wants_calls};
-    pcs_loop_remarks_add(&read, program->remarks);
-    pcs_program_check_loop(p->import, leader.text);
+    add_remarks(p, is_distorted);
+    pcs_program_check_loop(p->import, p->leader_path.text);
     return 0;
 }
 

@@ -5,12 +5,15 @@
  * others for own time. A joint step ends with the last of its merged vectors. Its waiting is that
  * of all calls which end in it, and the rest is own time. Functions return 0, or -1 when out of
  * memory.
+ *
+ * A turn begins with a step that follows calls of another loop, and lasts until the last rank has
+ * left it. All ranks lose the same time before a turn, so their clocks stay comparable.
  */
 #ifndef PCS_WORKLOADS_IMPORT_RECORDINGS_JOINT_STEPS_H
 #define PCS_WORKLOADS_IMPORT_RECORDINGS_JOINT_STEPS_H
 
 #include "workloads/import/internal.h"
-#include "workloads/import/recordings/vector_use.h"
+#include "workloads/import/recordings/loops.h"
 
 struct pcs_joint_step {
     double post_s, block_s, end_s; /**< the moments of the first post, the first wait and the end */
@@ -43,6 +46,10 @@ static inline struct pcs_joint_step *pcs_joint_steps_of(const struct pcs_joint_s
 int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader);
 void pcs_joint_steps_fini(struct pcs_joint_steps *joint);
 
+/** Set the steps' `turn_s`, before any merge. */
+void pcs_joint_steps_mark_turns(struct pcs_joint_steps *joint, const struct pcs_loops *loops,
+                                int loop);
+
 /** @return whether a vector has a call for each of the leader's, in the same span of time */
 bool pcs_joint_steps_fit(const struct pcs_joint_steps *joint,
                          const struct pcs_import_result *vector);
@@ -59,6 +66,9 @@ struct pcs_joint_waits {
 /** Count the waiting in any other vector, after all merges. */
 struct pcs_joint_waits pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
                                                  const struct pcs_vector_use *vector);
+
+/** Set the steps' `cut_s`, after all merges. @return 1 if other loops still distort the times */
+int pcs_joint_steps_cut_turns(struct pcs_joint_steps *joint);
 
 /** Replace the leader's calls and buckets, and fill the import's times unless it wants calls. */
 int pcs_joint_steps_finish(struct pcs_joint_steps *joint, struct pcs_import *import);

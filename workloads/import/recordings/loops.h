@@ -7,7 +7,36 @@
 #ifndef PCS_WORKLOADS_IMPORT_RECORDINGS_LOOPS_H
 #define PCS_WORKLOADS_IMPORT_RECORDINGS_LOOPS_H
 
-#include "workloads/import/recordings/vector_use.h"
+#include "workloads/import/import.h"
+
+/** The calls of one rank, in the order of time. All vectors share the rank's clock. */
+struct pcs_rank_use {
+    struct pcs_call_time {
+        double end_s, wait_s;
+        bool follows_rest;
+    } *calls;
+    size_t n;
+};
+
+struct pcs_vector_use {
+    struct pcs_rank_use *ranks;
+    int ranks_n;
+    struct pcs_call_time *calls; /**< of all ranks */
+    size_t calls_n;
+    uint64_t bytes; /**< of one call */
+    char *rule;     /**< "" for sync */
+    bool is_closed;
+
+    /* pcs_loops_find() sets the rest. */
+    int loop;           /**< the only one that uses it, or PCS_LOOP_SHARED */
+    bool outlasts_loop; /**< it carries gradients in many steps that belong to no loop */
+};
+
+/** The loops release it whatever the result. @return 0, or -1 when out of memory */
+int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector);
+
+/** @return how many calls ended before a moment */
+size_t pcs_rank_use_count_before(struct pcs_rank_use use, double moment_s);
 
 /** The vector is called in several of the loops, or only outside them. */
 #define PCS_LOOP_SHARED (-1)

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
+#include "workloads/import/recordings/joint_steps.h"
 #include "workloads/import/recordings/launch.h"
-#include "workloads/import/recordings/turns.h"
 
 /* The remarks name at most so many vectors. */
 #define VECTORS_NAMED 4
@@ -297,7 +297,7 @@ static int merge_vectors(struct program *p)
     p->shares[leader].is_merged = true;
     if (pcs_joint_steps_init(&p->joint, job) < 0)
         return pcs_import_refuse_memory(p->import);
-    pcs_turns_mark(&p->joint, p->loops, p->loop);
+    pcs_joint_steps_mark_turns(&p->joint, p->loops, p->loop);
     if (pcs_joint_steps_merge(&p->joint, job) < 0)
         return pcs_import_refuse_memory(p->import);
     for (int i = 0; i < p->names.items_n; i++) {
@@ -339,7 +339,7 @@ static int join_vectors(struct program *p, const struct pcs_recording_files *fil
     p->leader_path = path_of(p, 0, p->leader);
     pcs_string_add(&program->leader, "%s", p->leader_path.text);
     program->loops_n = p->loops->n;
-    const int is_distorted = pcs_turns_cut(&p->joint);
+    const int is_distorted = pcs_joint_steps_cut_turns(&p->joint);
     if (is_distorted < 0 || pcs_joint_steps_finish(&p->joint, p->import) < 0)
         return pcs_import_refuse_memory(p->import);
     add_remarks(p, is_distorted);

@@ -1,12 +1,13 @@
 /*
- * Ranks that skip steps reach a rest after different numbers of calls, so a rest is placed by the
- * program's step number, on which they agree.
+ * The rests of an MPI program as collectives of its loop. A rest waits for all ranks, and ends with
+ * a round of its own. Ranks that skip steps reach a rest after different numbers of calls, so a
+ * rest is placed by the program's step number, on which they agree.
  */
-#include "workloads/import/recordings/rests.h"
-
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "workloads/import/internal.h"
 
 struct step {
     double least_wait_s; /* of its ranks, apart from other collectives; NAN if it is unknown */

@@ -34,8 +34,6 @@ struct division {
 
 int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector)
 {
-    double end_s = 0;
-
     *use = (struct pcs_vector_use){.ranks = calloc((size_t)vector->job_ranks, sizeof *use->ranks),
                                    .ranks_n = vector->job_ranks,
                                    .calls = calloc(vector->calls_n + 1, sizeof *use->calls),
@@ -48,12 +46,9 @@ int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_resu
     for (size_t i = 0; i < vector->calls_n; i++) {
         const struct pcs_recorded_call *call = &vector->calls[i];
         struct pcs_rank_use *rank = &use->ranks[call->rank];
-        if (rank->n++ == 0) {
+        if (rank->n++ == 0)
             rank->calls = &use->calls[i];
-            end_s = 0;
-        }
-        end_s = end_s + call->compute_s + call->wait_s;
-        use->calls[i] = (struct pcs_call_time){end_s, call->wait_s, call->follows_rest};
+        use->calls[i] = (struct pcs_call_time){call->end_s, call->wait_s, call->follows_rest};
     }
     return 0;
 }

@@ -56,6 +56,14 @@ static int32_t program_step_at(const struct pcs_rank_file *file, size_t row, dou
     return is_whole(step, (double)row, ROUNDS_MAX) ? (int32_t)step : (int32_t)row;
 }
 
+void pcs_recorded_calls_add(struct pcs_import_result *result, struct pcs_recorded_call call)
+{
+    const double start_s = call.row > 0 ? result->calls[result->calls_n - 1].end_s : 0;
+
+    call.end_s = start_s + call.compute_s + call.wait_s;
+    result->calls[result->calls_n++] = call;
+}
+
 static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file, int rank,
                      double first_step)
 {
@@ -68,17 +76,19 @@ static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file
         if (PCS_GROW(result->calls, result->calls_n) < 0)
             return pcs_import_refuse_memory(import);
         const double compute_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE]);
-        result->calls[result->calls_n++] = (struct pcs_recorded_call){
+        const struct pcs_recorded_call call = {
             .compute_s = compute_s,
             .first_bucket_s =
                 fmin(pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_FIRST_BUCKET]), compute_s),
             .wait_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_WAIT]),
             .rank = rank,
+            .row = (uint32_t)row,
             .round = round_at(file, row, PCS_RECORDED_ROUND),
             .taken_round = round_at(file, row, PCS_RECORDED_TAKEN),
             .program_step = program_step_at(file, row, first_step),
             .follows_rest = row > 0 && round_at(file, row, PCS_RECORDED_RESTS) >
                                            round_at(file, row - 1, PCS_RECORDED_RESTS)};
+        pcs_recorded_calls_add(result, call);
     }
     return 0;
 }
@@ -114,8 +124,7 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
     int32_t last = ROUNDS_MAX;
 
     for (size_t i = 0; i < result->calls_n; i++) {
-        if ((i + 1 == result->calls_n || calls[i + 1].rank != calls[i].rank) &&
-            calls[i].round < last)
+        if (pcs_recorded_call_is_last(result, &calls[i]) && calls[i].round < last)
             last = calls[i].round;
     }
     if (last < 1)
@@ -124,7 +133,7 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
     if (!is_called)
         return pcs_import_refuse_memory(import);
     for (size_t i = 0; i < result->calls_n; i++) {
-        now_s = i > 0 && calls[i - 1].rank == calls[i].rank ? now_s : 0;
+        now_s = calls[i].row > 0 ? now_s : 0;
         now_s += calls[i].compute_s + calls[i].wait_s;
         if (calls[i].round < 0 || calls[i].round > last)
             continue;

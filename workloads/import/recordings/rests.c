@@ -28,17 +28,17 @@ static uint32_t describe_steps(const struct pcs_import *import, size_t first, si
 
     for (size_t t = 0; t < end; t++)
         steps[t].least_wait_s = NAN;
-    for (size_t i = 1, row = 0; i < result->calls_n; i++) {
+    for (size_t i = 0; i < result->calls_n; i++) {
         const struct pcs_recorded_call *call = &result->calls[i];
-        row = call->rank == call[-1].rank ? row + 1 : 0;
-        if (row == 0 || (size_t)call->program_step >= end)
+        if (call->row == 0 || (size_t)call->program_step >= end)
             continue;
         struct step *step = &steps[call->program_step];
         rests += call->follows_rest && !step->follows_rest;
         step->follows_rest |= call->follows_rest;
-        const double other_s = import->collective_s
-                                   ? import->collective_s[cell_of(import, call->rank, row - first)]
-                                   : 0;
+        const double other_s =
+            import->collective_s
+                ? import->collective_s[cell_of(import, call->rank, call->row - first)]
+                : 0;
         if (!call->begins_turn)
             step->least_wait_s = fmin(step->least_wait_s, call->wait_s - other_s);
     }

@@ -69,10 +69,9 @@ static int add_directory(struct pcs_import *import, const char *directory, int d
         if ((stat(file->path, &status) < 0 || S_ISREG(status.st_mode)) &&
             may_be_log(entries[i]->d_name))
             continue;
-        char *path = import->files[--import->files_n].path;
+        [[gnu::cleanup(pcs_free)]] char *path = import->files[--import->files_n].path;
         if (S_ISDIR(status.st_mode) && depth < DEPTH_MAX)
             rc = add_directory(import, path, depth + 1, entries_seen);
-        free(path);
     }
     for (int i = 0; i < n; i++)
         free(entries[i]);

@@ -152,8 +152,8 @@ static void split_path(struct search *s, struct pcs_import_file *file,
 /* @return whether a rank has files of two kinds, of which one is a known time */
 static bool have_several_metrics(const struct search *s)
 {
-    struct pcs_dictionary ranks = {};
-    enum pcs_log_role *roles = PCS_NEW(enum pcs_log_role, s->files_n);
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary ranks = {};
+    [[gnu::cleanup(pcs_free)]] enum pcs_log_role *roles = PCS_NEW(enum pcs_log_role, s->files_n);
     bool found = false;
 
     for (int i = 0; i < s->import->files_n && !found; i++) {
@@ -168,8 +168,6 @@ static bool have_several_metrics(const struct search *s)
             found = (pcs_log_is_duration(role) && role != PCS_LOG_UNKNOWN) ||
                     (pcs_log_is_duration(roles[rank]) && roles[rank] != PCS_LOG_UNKNOWN);
     }
-    pcs_dictionary_fini(&ranks);
-    free(roles);
     return found;
 }
 

@@ -53,18 +53,16 @@ static void skip_value(struct records *r, enum pcs_json_token token)
 /* @param columns  that together name the rank; -1 where there is none */
 static bool repeats_a_rank(const struct pcs_sheet *sheet, const int columns[RANK_ROLES])
 {
-    struct pcs_dictionary seen = {};
-    size_t row = 0;
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary seen = {};
 
-    for (; row < sheet->rows; row++) {
+    for (size_t row = 0; row < sheet->rows; row++) {
         uint32_t codes[RANK_ROLES];
         for (int i = 0; i < RANK_ROLES; i++)
             codes[i] = pcs_sheet_code(sheet, row, columns[i]);
         if (pcs_dictionary_add(&seen, codes, sizeof codes) != (int)row)
-            break;
+            return true;
     }
-    pcs_dictionary_fini(&seen);
-    return row < sheet->rows;
+    return false;
 }
 
 /* If a rank has several records with a time or a step, these are its steps, and their lists are

@@ -3,10 +3,10 @@
  * give no own times, but a timer of a phase beside them can still show the straggler.
  */
 #include <math.h>
-#include <stdlib.h>
 
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/logs/sums.h"
 
 /* A slow rank exceeds the usual mean by this factor, by this share of a step, and by so many
@@ -84,12 +84,11 @@ int pcs_logs_find_slow_phases(const struct pcs_logs *logs)
 
     if (!phases)
         return 0;
-    double *means_s = calloc((size_t)logs->import->ranks.n, sizeof *means_s);
+    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_TRY_NEW(double, logs->import->ranks.n);
     if (!means_s)
         return pcs_import_refuse_memory(logs->import);
     const double step_s = pcs_sum_mean(logs, logs->own);
     for (int i = -1; (i = pcs_next_metric(phases, i)) >= 0;)
         examine_phase(logs, i, step_s, means_s);
-    free(means_s);
     return 0;
 }

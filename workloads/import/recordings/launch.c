@@ -11,7 +11,7 @@
 
 void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
 {
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
     struct pcs_error ignored;
 
     *keys = (struct pcs_launch_keys){.launch = ""};
@@ -24,7 +24,6 @@ void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
         snprintf(keys->launch, sizeof keys->launch, "%s", launch->text);
         snprintf(keys->run, sizeof keys->run, "%s", run->text);
     }
-    pcs_document_fini(&document);
 }
 
 struct pcs_file_path pcs_launch_parent(const char *recording)

@@ -277,22 +277,21 @@ static void divide(struct division *d, struct candidate *order)
 
 int pcs_loops_find(struct pcs_loops *loops)
 {
-    struct candidate *order = PCS_NEW(struct candidate, loops->vectors_n);
+    [[gnu::cleanup(pcs_free)]] struct candidate *order =
+        PCS_NEW(struct candidate, loops->vectors_n);
     size_t calls = 1;
 
     loops->leaders = PCS_NEW(int, loops->vectors_n);
     struct division d = {.loops = loops, .rank = choose_rank(loops)};
     for (int v = 0; v < loops->vectors_n; v++)
         calls += calls_of(&d, v).n;
-    d.steps.calls = calloc(calls, sizeof *d.steps.calls);
-    d.owners = calloc(calls, sizeof *d.owners);
-    const bool has_memory = d.steps.calls && d.owners;
-    if (has_memory)
-        divide(&d, order);
-    free(order);
-    free(d.steps.calls);
-    free(d.owners);
-    return has_memory ? 0 : -1;
+    [[gnu::cleanup(pcs_free)]] struct pcs_call_time *steps = d.steps.calls =
+        PCS_TRY_NEW(struct pcs_call_time, calls);
+    [[gnu::cleanup(pcs_free)]] int *owners = d.owners = PCS_TRY_NEW(int, calls);
+    if (!steps || !owners)
+        return -1;
+    divide(&d, order);
+    return 0;
 }
 
 void pcs_loops_fini(struct pcs_loops *loops)

@@ -2,9 +2,9 @@
  * Takes the rows of a recording as they are, with their rounds, for a report on the recorded run.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/array.h"
 #include "workloads/import/recordings/rank_file.h"
 
@@ -129,7 +129,7 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
     }
     if (last < 1)
         return 0;
-    bool *is_called = calloc((size_t)last + 1, sizeof *is_called);
+    [[gnu::cleanup(pcs_free)]] bool *is_called = PCS_TRY_NEW(bool, last + 1);
     if (!is_called)
         return pcs_import_refuse_memory(import);
     for (size_t i = 0; i < result->calls_n; i++) {
@@ -142,7 +142,6 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
         on_time += calls[i].taken_round == calls[i].round;
         end_s = calls[i].round == last ? fmin(end_s, now_s) : end_s;
     }
-    free(is_called);
     result->step_s = end_s / rounds;
     result->on_time = on_time / rounds / result->job_ranks;
     return 0;

@@ -84,21 +84,19 @@ static struct pcs_words list_directories(const struct program *p, const char *na
     return directories;
 }
 
+/* The vector must be released whatever the result. */
 static int read_vector(const struct program *p, const char *name, struct pcs_import_result *vector)
 {
     const struct pcs_import_options options = {.wants_calls = true, .is_one_vector = true};
     const int ranks = p->loops->vectors->ranks_n;
-    struct pcs_words paths = list_directories(p, name);
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words paths = list_directories(p, name);
     const int rc = pcs_import(&options, paths.items_n, paths.items, vector, p->import->error);
 
-    pcs_words_fini(&paths);
     if (rc < 0 || ranks == 0 || vector->job_ranks == ranks)
         return rc;
-    pcs_import_result_fini(vector);
-    pcs_import_refuse(
+    return pcs_import_refuse(
         p->import, pcs_path("%s/" PCS_RECORDING_MANIFEST, path_of(p, 0, name).text).text,
         "has the launch of %s, but other ranks; expected %d", p->names.items[0], ranks);
-    return -1;
 }
 
 static int find_loops(const struct program *p)
@@ -109,18 +107,14 @@ static int find_loops(const struct program *p)
         return 0;
     pcs_loops_fini(loops);
     loops->vectors = PCS_NEW(struct pcs_vector_use, p->names.items_n);
-    int rc = 0;
-    for (int i = 0; rc == 0 && i < p->names.items_n; i++) {
-        struct pcs_import_result vector;
+    for (int i = 0; i < p->names.items_n; i++) {
+        [[gnu::cleanup(pcs_import_result_fini)]] struct pcs_import_result vector = {};
         if (read_vector(p, p->names.items[i], &vector) < 0)
             return -1;
-        rc = pcs_vector_use_init(&loops->vectors[loops->vectors_n++], &vector);
-        pcs_import_result_fini(&vector);
+        if (pcs_vector_use_init(&loops->vectors[loops->vectors_n++], &vector) < 0)
+            return pcs_import_refuse_memory(p->import);
     }
-    if (rc == 0 && pcs_loops_find(loops) == 0)
-        return 0;
-    pcs_import_refuse_memory(p->import);
-    return -1;
+    return pcs_loops_find(loops) < 0 ? pcs_import_refuse_memory(p->import) : 0;
 }
 
 /* Take the first loop that was named. Shared vectors alone stand for the first unread one. */
@@ -148,16 +142,14 @@ static void choose_loop(struct program *p, const struct pcs_words *manifests)
 static int read_leader(const struct program *p)
 {
     const struct pcs_import_options *given = p->import->options, for_calls = {.wants_calls = true};
-    struct pcs_words paths = list_directories(p, p->leader);
-    struct pcs_recording_files files;
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words paths = list_directories(p, p->leader);
+    [[gnu::cleanup(pcs_recording_files_fini)]] struct pcs_recording_files files = {};
 
     p->import->options = &for_calls;
     const int rc = pcs_recording_files_find(paths.items_n, paths.items, &files)
                        ? pcs_recorded_run_read(p->import, &files)
                        : pcs_import_refuse(p->import, p->leader, "expected a recording");
     p->import->options = given;
-    pcs_recording_files_fini(&files);
-    pcs_words_fini(&paths);
     return rc;
 }
 
@@ -266,25 +258,22 @@ static void add_remarks(const struct program *p, bool is_distorted)
 
 static int merge_if_alike(struct program *p, int number)
 {
-    struct pcs_import_result vector, *job = p->import->result;
-    int rc = 0;
+    [[gnu::cleanup(pcs_import_result_fini)]] struct pcs_import_result vector = {};
+    struct pcs_import_result *job = p->import->result;
 
     if (read_vector(p, p->names.items[number], &vector) < 0)
         return -1;
-    const bool fits = pcs_joint_steps_fit(&p->joint, &vector);
-    if (fits) {
-        job->program.step_vectors++;
-        job->program.step_bytes += vector.gradient_bytes;
-    }
-    if (fits && strcmp(vector.rule, job->rule) == 0) {
-        job->gradient_bytes += vector.gradient_bytes;
-        job->is_closed &= vector.is_closed;
-        rc = pcs_joint_steps_merge(&p->joint, &vector);
-        p->shares[number].is_merged = true;
-        p->merged_n++;
-    }
-    pcs_import_result_fini(&vector);
-    return rc < 0 ? pcs_import_refuse_memory(p->import) : 0;
+    if (!pcs_joint_steps_fit(&p->joint, &vector))
+        return 0;
+    job->program.step_vectors++;
+    job->program.step_bytes += vector.gradient_bytes;
+    if (strcmp(vector.rule, job->rule) != 0)
+        return 0;
+    job->gradient_bytes += vector.gradient_bytes;
+    job->is_closed &= vector.is_closed;
+    p->shares[number].is_merged = true;
+    p->merged_n++;
+    return pcs_joint_steps_merge(&p->joint, &vector) < 0 ? pcs_import_refuse_memory(p->import) : 0;
 }
 
 static int merge_vectors(struct program *p)
@@ -362,7 +351,7 @@ static int read_alone(struct pcs_import *import, const struct pcs_recording_file
 
 int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_recording_files *files)
 {
-    struct pcs_launch_index own = {};
+    [[gnu::cleanup(pcs_launch_index_fini)]] struct pcs_launch_index own = {};
     struct pcs_launch_index *index = import->options->launches ? import->options->launches : &own;
     struct program p = {.import = import, .index = index, .loops = &index->loops};
 
@@ -374,7 +363,6 @@ int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_record
     pcs_words_fini(&p.names);
     pcs_words_fini(&p.parents);
     free(p.shares);
-    pcs_launch_index_fini(&own);
     if (rc < 0 || import->options->wants_calls || !pcs_recorded_rule_skips(import->result))
         return rc;
     return pcs_recorded_calls_count_rounds(import);

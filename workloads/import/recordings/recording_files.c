@@ -114,7 +114,7 @@ static bool lies_in(const struct pcs_words *directories, const char *path)
 bool pcs_recording_files_find(int operands_n, char *const *operands,
                               struct pcs_recording_files *files)
 {
-    struct pcs_words directories = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words directories = {};
     bool is_recording = true;
     int named_ranks = 0;
 
@@ -141,7 +141,6 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
         search_directory(files, operands[i], DEPTH_MAX);
         is_recording = count_files(files) > before;
     }
-    pcs_words_fini(&directories);
     return is_recording && files->manifests.items_n > 0;
 }
 

@@ -4,9 +4,9 @@
  * rest is placed by the program's step number, on which they agree.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 
 struct step {
@@ -91,16 +91,13 @@ static int mark_steps(struct pcs_import *import, size_t first, size_t end, const
 
 int pcs_rests_add(struct pcs_import *import, size_t first, size_t end)
 {
-    struct step *steps = calloc(end + 1, sizeof *steps);
-    int rc = 0;
+    [[gnu::cleanup(pcs_free)]] struct step *steps = PCS_TRY_NEW(struct step, end);
 
     if (!steps)
         return pcs_import_refuse_memory(import);
     const uint32_t rests = describe_steps(import, first, end, steps);
-    if (rests > 0) {
-        pcs_loop_add_site(&import->result->loop, "pcoll_rest()", rests);
-        rc = mark_steps(import, first, end, steps);
-    }
-    free(steps);
-    return rc;
+    if (rests == 0)
+        return 0;
+    pcs_loop_add_site(&import->result->loop, "pcoll_rest()", rests);
+    return mark_steps(import, first, end, steps);
 }

@@ -259,8 +259,7 @@ static void apply_name(struct pcs_import *import, struct pcs_import_file *file,
 
     if (!pcs_log_is_duration(pcs_log_name_read(file->metric).role) &&
         !pcs_log_option_may_name(import->options->column, file->metric)) {
-        pcs_import_refuse(import, file->path, "its name is not that of a time in a step");
-        pcs_import_skip(import, file, import->error->text);
+        pcs_import_skip(import, file, "its name is not that of a time in a step");
         pcs_sheet_fini(sheet);
     }
     if (!has_plain_header(sheet))

@@ -118,7 +118,6 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
     bool is_recording = true;
     int named_ranks = 0;
 
-    *files = (struct pcs_recording_files){.ranks.items = NULL};
     for (int i = 0; i < operands_n && is_recording; i++) {
         if (pcs_path_is_directory(operands[i]))
             continue;

@@ -2,7 +2,7 @@
  * The labelled values in one line of console output, such as "[rank3]: step 10/100 | time: 412 ms".
  *
  *   vocabulary.c  decides what the words before a value mean
- *   prefixes.c    reads what launchers add to a line, and labels.c finds its values
+ *   tokens.c      splits a line, and labels.c finds its values
  *   detect.c      tells console output from a table
  *   lines.c       collects the lines with times, and console.c makes a table of them
  */
@@ -54,23 +54,9 @@ bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary);
 
 #define PCS_VALIDATION_WORDS " val valid validate validation validating eval evaluation test "
-/** These may be written without a blank before their number, as in rank3 and worker-3. */
-#define PCS_NUMBERED_WORDS                                                                         \
-    " rank r local_rank global_rank worker proc process gpu node step iter epoch "
 
 /** The label of a task's number, in a line that names no rank. */
 #define PCS_TASK_LABEL "procid"
-
-/** Positions in a line; NULL where it has no such prefix. */
-struct pcs_console_prefix {
-    const char *task;       /**< the number that srun, Open MPI or MPICH prints */
-    const char *local_rank; /**< the number that torchrun prints */
-    const char *host;       /**< the name that pdsh prints, if its length is not 0 */
-    size_t host_length;
-    const char *end; /**< where the script's own text starts */
-};
-
-struct pcs_console_prefix pcs_console_find_prefix(const char *text);
 
 struct pcs_labelled_value {
     struct pcs_console_phrase phrase;
@@ -90,9 +76,6 @@ struct pcs_labelled_line {
     bool ends_in_value; /**< the last value may have been cut off with the line */
     int reversed;       /**< the offset of a time that comes before its label, or 0 */
 };
-
-/** Remove colour codes and other control characters, in place. */
-void pcs_console_clean(char *text);
 
 /** @param text  a clean line, without its end
  *  @return whether there is memory */

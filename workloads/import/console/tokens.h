@@ -1,5 +1,5 @@
 /*
- * Where the words, numbers and units of a printed line end.
+ * Where the parts of a printed line end: the prefixes of launchers, words, numbers and units.
  */
 #ifndef PCS_WORKLOADS_IMPORT_CONSOLE_TOKENS_H
 #define PCS_WORKLOADS_IMPORT_CONSOLE_TOKENS_H
@@ -7,6 +7,9 @@
 #include <stddef.h>
 
 #define PCS_UNIT_SIZE 16
+/** These may be written without a blank before their number, as in rank3 and worker-3. */
+#define PCS_NUMBERED_WORDS                                                                         \
+    " rank r local_rank global_rank worker proc process gpu node step iter epoch "
 
 static inline bool pcs_is_digit(char c)
 {
@@ -47,5 +50,19 @@ const char *pcs_read_bracketed_unit(const char *text, char unit[PCS_UNIT_SIZE]);
 /** @param list  of words that each have a blank on both sides
  *  @return whether the list has the word, ignoring case */
 bool pcs_is_listed_word(const char *word, size_t length, const char *list);
+
+/** Remove colour codes and other control characters, in place. */
+void pcs_console_clean(char *text);
+
+/** Positions in a line; NULL where it has no such prefix. */
+struct pcs_console_prefix {
+    const char *task;       /**< the number that srun, Open MPI or MPICH prints */
+    const char *local_rank; /**< the number that torchrun prints */
+    const char *host;       /**< the name that pdsh prints, if its length is not 0 */
+    size_t host_length;
+    const char *end; /**< where the script's own text starts */
+};
+
+struct pcs_console_prefix pcs_console_find_prefix(const char *text);
 
 #endif

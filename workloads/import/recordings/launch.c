@@ -57,12 +57,10 @@ static void read_directory(struct pcs_launch_index *index, const char *directory
 {
     if (index->directory && pcs_path_is_same(index->directory, directory))
         return;
-    free(index->directory);
-    free(index->entries);
-    pcs_dictionary_fini(&index->listed);
-    pcs_loops_fini(&index->loops);
-    *index =
-        (struct pcs_launch_index){.directory = pcs_text_copy(directory), .joined = index->joined};
+    const struct pcs_dictionary joined = index->joined;
+    index->joined = (struct pcs_dictionary){};
+    pcs_launch_index_fini(index);
+    *index = (struct pcs_launch_index){.directory = pcs_text_copy(directory), .joined = joined};
     if (pcs_path_visit(directory, add_entry, index) < 0 && errno == ENOMEM)
         pcs_exit_without_memory();
     if (index->entries_n > 1)

@@ -3,7 +3,6 @@
  * finds that, because another rule or configuration can then be the best one.
  */
 #include <ctype.h>
-#include <stdlib.h>
 
 #include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
@@ -39,7 +38,7 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
 {
     if (!pcs_compare_has_barriers(&c->job))
         return PCS_OK;
-    struct pcs_comparison *freed = PCS_NEW(struct pcs_comparison, 1);
+    [[gnu::cleanup(pcs_free)]] struct pcs_comparison *freed = PCS_NEW(struct pcs_comparison, 1);
     freed->request = c->request; /* with the fitted network */
     freed->request.removes_collectives = true;
     freed->network = c->network;
@@ -49,6 +48,5 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
     for (int i = 0; status == PCS_OK && i < c->request.real_runs_n; i++)
         c->freed_predictions[i] = pcs_answer_predict(&freed->answer, freed->job.real_rules[i]);
     pcs_compare_fini(freed);
-    free(freed);
     return status;
 }

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/tools/compare/comparison.h"
 #include "sim/tools/compare/job/loop_costs.h"
-#include "sim/base/text/allocate.h"
 #include "workloads/distribution.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
@@ -197,7 +197,7 @@ static struct pcs_delay_spec select_parts(struct pcs_delay_spec *model,
  * @return the memory of both results, to free()
  */
 static void *split_noise(struct pcs_delay_spec *model, const struct pcs_comparison *c,
-                            struct pcs_delay_spec *noise, struct pcs_delay_spec *rest)
+                         struct pcs_delay_spec *noise, struct pcs_delay_spec *rest)
 {
     /* There are the two terms, and two copies of every model except the outermost one. */
     struct pcs_delay_spec *terms = PCS_NEW(struct pcs_delay_spec, 2 * count_models(model));
@@ -231,8 +231,10 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
     struct pcs_scenario rule = *trial.rule;
     [[gnu::cleanup(pcs_variant_fini)]] struct pcs_variant quiet = {};
     [[gnu::cleanup(pcs_rounds_work_fini)]] struct pcs_rounds_work gpus = {};
-    [[gnu::cleanup(pcs_free)]] void *compute = split_noise(&c->job.source.compute, c, &rule.compute, &job.source.compute);
-    [[gnu::cleanup(pcs_free)]] void *delay = split_noise(&c->job.source.delay, c, &rule.delay, &job.source.delay);
+    [[gnu::cleanup(pcs_free)]] void *compute =
+        split_noise(&c->job.source.compute, c, &rule.compute, &job.source.compute);
+    [[gnu::cleanup(pcs_free)]] void *delay =
+        split_noise(&c->job.source.delay, c, &rule.delay, &job.source.delay);
     enum pcs_status status = pcs_variant_init(&quiet, &job, NULL, &trial.variant->spec, error);
 
     if (status == PCS_OK && pcs_drawn_gpus(&rule) > 1)

@@ -60,7 +60,7 @@ struct pcs_kineto_collective pcs_kineto_describe(const struct pcs_event *event)
     char letters[PCS_JSON_TEXT_MAX + 1];
 
     keep_letters(event->collective[0] ? event->collective : event->name, letters);
-    struct pcs_kineto_collective collective = {
+    return (struct pcs_kineto_collective){
         .launch = event->correlation,
         .start = event->start_us,
         .end = event->start_us + event->length_us,
@@ -71,8 +71,6 @@ struct pcs_kineto_collective pcs_kineto_describe(const struct pcs_event *event)
         .element_bytes = event->element_bytes,
         .group = event->group,
     };
-
-    return collective;
 }
 
 static void complete(struct pcs_kineto_collective *collective,
@@ -101,16 +99,6 @@ void pcs_kineto_complete_from_calls(struct pcs_kineto *k)
                 complete(collective, &k->calls[n - back]);
         }
     }
-}
-
-/* Gloo runs a reduce-scatter as one or several allreduces, unless the profile shows otherwise. */
-static bool has_own_scatters(const struct pcs_kineto *k)
-{
-    for (size_t i = 0; i < k->gloo_n; i++) {
-        if (k->gloo[i].operation == PCS_KINETO_REDUCE_SCATTER)
-            return true;
-    }
-    return false;
 }
 
 static void pair(struct pcs_kineto_collective *work, const struct pcs_kineto_collective *call)
@@ -155,9 +143,13 @@ static void pair_with_calls(struct pcs_kineto *k, enum pcs_kineto_operation oper
 
 bool pcs_kineto_use_gloo(struct pcs_kineto *k)
 {
-    for (size_t i = 0; i < k->gloo_n; i++)
+    /* Gloo runs a reduce-scatter as one or several allreduces, unless the profile has any. */
+    bool has_scatters = false;
+
+    for (size_t i = 0; i < k->gloo_n; i++) {
         k->gloo[i].launch = k->gloo[i].start;
-    const bool has_scatters = has_own_scatters(k);
+        has_scatters |= k->gloo[i].operation == PCS_KINETO_REDUCE_SCATTER;
+    }
     pair_with_calls(k, PCS_KINETO_REDUCE_SCATTER, false);
     pair_with_calls(k, PCS_KINETO_ALLREDUCE, !has_scatters);
     k->is_gloo = true;

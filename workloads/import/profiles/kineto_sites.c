@@ -76,24 +76,14 @@ static const char *find_position(const struct pcs_kineto *k, const struct pcs_ki
     return at < step[-1].end ? "after the backward pass" : "before the backward pass";
 }
 
-static void name_site(const struct pcs_kineto *k, const struct pcs_kineto_collective *c,
-                      const struct pcs_kineto_step *step, char name[NAME_SIZE])
-{
-    const char *function = find_function(k, c->launch);
-    const char *position = find_position(k, step, c->launch);
-
-    if (function)
-        snprintf(name, NAME_SIZE, "%s %s, from %s", c->name, position, function);
-    else
-        snprintf(name, NAME_SIZE, "%s %s", c->name, position);
-}
-
 void pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
                            const struct pcs_kineto_step *step)
 {
+    const char *function = find_function(k, c->launch);
     char name[NAME_SIZE];
 
-    name_site(k, c, step, name);
+    snprintf(name, sizeof name, "%s %s%s%s", c->name, find_position(k, step, c->launch),
+             function ? ", from " : "", function ? function : "");
     const int number = pcs_dictionary_add_text(&k->site_names, name);
     if ((size_t)number == k->sites_n)
         *PCS_PUSH(k->sites, k->sites_n) = (struct pcs_kineto_site){1, step->number};

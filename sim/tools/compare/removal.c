@@ -4,7 +4,6 @@
  */
 #include <ctype.h>
 
-#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
 
 /* A smaller difference in gain is not worth a change to the loop. */
@@ -38,15 +37,14 @@ enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_err
 {
     if (!pcs_compare_has_barriers(&c->job))
         return PCS_OK;
-    [[gnu::cleanup(pcs_free)]] struct pcs_comparison *freed = PCS_NEW(struct pcs_comparison, 1);
-    freed->request = c->request; /* with the fitted network */
-    freed->request.removes_collectives = true;
-    freed->network = c->network;
-    const enum pcs_status status = pcs_compare_run_beside(c, freed, error);
+    /* The request has the fitted network. */
+    [[gnu::cleanup(pcs_compare_fini)]] struct pcs_comparison freed = {.request = c->request,
+                                                                      .network = c->network};
+    freed.request.removes_collectives = true;
+    const enum pcs_status status = pcs_compare_run_beside(c, &freed, error);
     if (status == PCS_OK)
-        take_advice(c, &freed->answer);
+        take_advice(c, &freed.answer);
     for (int i = 0; status == PCS_OK && i < c->request.real_runs_n; i++)
-        c->freed_predictions[i] = pcs_answer_predict(&freed->answer, freed->job.real_rules[i]);
-    pcs_compare_fini(freed);
+        c->freed_predictions[i] = pcs_answer_predict(&freed.answer, freed.job.real_rules[i]);
     return status;
 }

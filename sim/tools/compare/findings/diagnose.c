@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
 #include "workloads/table.h"
 
@@ -46,7 +47,7 @@ int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
 /* The drawn delays of slow ranks stay if a repair of their work leaves no rank slow. */
 static int repair_first(struct pcs_comparison *c)
 {
-    struct pcs_slow_ranks left;
+    [[gnu::cleanup(pcs_slow_ranks_fini)]] struct pcs_slow_ranks left = {};
 
     c->keeps_delays = c->first.log.undelayed_s;
     if (pcs_compare_repair(c, &c->first.log) < 0)
@@ -56,7 +57,6 @@ static int repair_first(struct pcs_comparison *c)
     const struct pcs_step_times times = times_of(&c->repaired);
     const int rc = pcs_slow_ranks_find(&times, 0, &left);
     c->keeps_delays = left.n == 0;
-    pcs_slow_ranks_fini(&left);
     return rc < 0 || c->keeps_delays ? rc : pcs_compare_repair(c, &c->first.log);
 }
 
@@ -95,11 +95,10 @@ static int split_copies(const struct pcs_sequence *sequence, double shares[PCS_C
     for (uint64_t i = 0; by_step && i < steps; i++)
         pcs_sequence_times(sequence, (uint32_t)(i * sequence->steps / steps), &by_step[i * ranks],
                            NULL);
-    double *by_rank = by_step ? pcs_times_transpose(by_step, steps, ranks) : NULL;
+    [[gnu::cleanup(pcs_free)]] double *by_rank =
+        by_step ? pcs_times_transpose(by_step, steps, ranks) : NULL;
     free(by_step);
-    const int rc = by_rank ? pcs_causes_split(by_rank, (int)ranks, steps, shares) : -1;
-    free(by_rank);
-    return rc;
+    return by_rank ? pcs_causes_split(by_rank, (int)ranks, steps, shares) : -1;
 }
 
 /* The waiting that the repair leaves is divided among the other causes. */
@@ -107,7 +106,7 @@ static int find_causes(struct pcs_comparison *c, const double *repaired_s)
 {
     const struct pcs_step_log *log = c->slow.n > 0 ? &c->repaired : &c->first.log;
     const double all_s = c->first.sequence.mean.slowest_s - c->first.sequence.mean.mean_s;
-    struct pcs_sequence healthy;
+    [[gnu::cleanup(pcs_sequence_fini)]] struct pcs_sequence healthy = {};
     int rc = pcs_sequence_init(&healthy, log, &c->first.spec);
     const double left =
         all_s > 0 ? fmin((healthy.mean.slowest_s - healthy.mean.mean_s) / all_s, 1) : 1;
@@ -116,7 +115,6 @@ static int find_causes(struct pcs_comparison *c, const double *repaired_s)
         rc = log->job_ranks > log->ranks
                  ? split_copies(&healthy, c->causes)
                  : pcs_causes_split(repaired_s, log->ranks, log->steps, c->causes);
-    pcs_sequence_fini(&healthy);
     for (int i = 0; i < PCS_CAUSES; i++)
         c->causes[i] *= left;
     c->causes[PCS_CAUSE_SLOW_RANKS] += 1 - left;
@@ -148,9 +146,8 @@ int pcs_compare_diagnose(struct pcs_comparison *c)
     if (pcs_slow_ranks_find(&times, (size_t)pcs_compare_recorded_node(&c->job), &c->slow) < 0 ||
         (c->slow.n > 0 && repair_first(c) < 0) || add_slow_hosts(c) < 0)
         return -1;
-    double *own_s = c->slow.n > 0 ? pcs_step_log_by_rank(&c->repaired) : NULL;
+    [[gnu::cleanup(pcs_free)]] double *own_s =
+        c->slow.n > 0 ? pcs_step_log_by_rank(&c->repaired) : NULL;
     const double *repaired_s = c->slow.n > 0 ? own_s : c->times;
-    const int rc = repaired_s && find_stages(c, repaired_s) == 0 ? find_causes(c, repaired_s) : -1;
-    free(own_s);
-    return rc;
+    return repaired_s && find_stages(c, repaired_s) == 0 ? find_causes(c, repaired_s) : -1;
 }

@@ -23,11 +23,13 @@ static void explain_unchecked_network(struct pcs_comparison *c)
                       pcs_time_text(&unit, c->answer.rules[0].step_s.mean, step));
 }
 
-static void explain_fit(struct pcs_comparison *c)
+void pcs_compare_explain_network(struct pcs_comparison *c)
 {
     const struct pcs_recorded_network *network = &c->network;
     const struct pcs_import_result *whole = c->job.request->whole;
 
+    if (!(network->real_step_s > 0) && !network->lacks_rule)
+        explain_unchecked_network(c);
     if (!whole)
         return;
     const bool is_larger =
@@ -61,11 +63,4 @@ static void explain_fit(struct pcs_comparison *c)
                       "Communication was hidden, so the fitted rate is only a lower bound. "
                       "For the true rate, %s",
                       cure);
-}
-
-void pcs_compare_explain_network(struct pcs_comparison *c)
-{
-    if (!(c->network.real_step_s > 0) && !c->network.lacks_rule)
-        explain_unchecked_network(c);
-    explain_fit(c);
 }

@@ -98,9 +98,7 @@ static bool add_step(struct pcs_kineto *k, const struct pcs_kineto_step *step,
     import->steps_s += (step->done - before->done) / 1e6;
     import->steps_n++;
     if (step->backward > before->done) {
-        import->backward_s +=
-            (step->ready - step->backward - pcs_kineto_stalled(k, step->backward, step->ready)) /
-            1e6;
+        import->backward_s += pcs_kineto_backward(k, step, step->ready) / 1e6;
         import->own_s += time.seconds;
     }
     return pcs_import_add(import, &time) == 0 && pcs_kineto_find_blocking(k, before, step, import);
@@ -202,8 +200,10 @@ static void report_job(struct pcs_kineto *k, struct pcs_import *import)
 {
     struct pcs_import_result *result = import->result;
 
-    if (!result->layers)
+    if (result->gradient_bytes == 0) { /* A later file may have shapes. */
+        pcs_layers_destroy(result->layers);
         result->layers = pcs_kineto_buckets(k, &result->gradient_bytes);
+    }
     result->sharding = k->sharding;
     result->has_sharded_optimizer |= k->has_sharded_optimizer;
     if (k->replica_ranks == k->replica_span && k->replica_ranks <= PCS_IMPORT_RANKS_MAX)

@@ -157,8 +157,12 @@ bool pcs_kineto_measure_steps(struct pcs_kineto *k);
 /** @return the end of all computing that was launched before @p launch */
 double pcs_kineto_ready(const struct pcs_kineto *k, double launch);
 
+/** @return how long a step's backward pass has run until @p at, without its stalls */
+double pcs_kineto_backward(const struct pcs_kineto *k, const struct pcs_kineto_step *step,
+                           double at);
+
 /** Find the buckets as the last step has them, and when they are ready, on average over steps with
- *  the same. @return NULL without their sizes */
+ *  the same. Without shapes, @p bytes is 0. @return NULL if neither is known */
 struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes);
 
 /** Find the collectives between the gradients of two steps, which the time added last has waited

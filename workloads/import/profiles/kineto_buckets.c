@@ -2,7 +2,6 @@
  * The buckets of a gradient, and when they are ready.
  */
 #include <math.h>
-#include <stdlib.h>
 
 #include "sim/base/text/allocate.h"
 #include "workloads/import/profiles/kineto.h"
@@ -37,17 +36,27 @@ static size_t count_per_pass(const struct pcs_kineto_collective **buckets, size_
     return n;
 }
 
-/* Buckets without a data type have that of the bucket before them, or else float32. */
+/* Buckets without a data type have that of the bucket before them, or else float32.
+ * @return 0 if a size is not known */
 static uint64_t count_bytes(const struct pcs_kineto_collective **buckets, size_t n)
 {
     uint64_t bytes = 0, element_bytes = sizeof(float);
 
     for (size_t i = 0; i < n; i++) {
+        if (buckets[i]->elements < 1)
+            return 0;
         if (buckets[i]->element_bytes > 0)
             element_bytes = (uint64_t)buckets[i]->element_bytes;
         bytes += (uint64_t)buckets[i]->elements * element_bytes;
     }
     return bytes;
+}
+
+double pcs_kineto_backward(const struct pcs_kineto *k, const struct pcs_kineto_step *step,
+                             double at)
+{
+    return at > step->backward ? at - step->backward - pcs_kineto_stalled(k, step->backward, at)
+                               : 0;
 }
 
 /* Add up when the buckets of a step are ready, as parts of the backward pass. @return whether it
@@ -56,32 +65,32 @@ static bool add_ready(const struct pcs_kineto *k, const struct pcs_kineto_step *
                       const struct pcs_kineto_collective **buckets,
                       const struct pcs_kineto_collective **found, double *ready)
 {
-    if (!step->is_good || !(step->ready > step->backward) || find_gradients(k, step, found) != n)
+    const double backward = pcs_kineto_backward(k, step, step->ready);
+
+    if (!step->is_good || !(backward > 0) || find_gradients(k, step, found) != n)
         return false;
     for (size_t i = 0; i < n; i++) {
         if (found[i]->elements != buckets[i]->elements)
             return false;
     }
     for (size_t i = 0; i < n; i++)
-        ready[i] += fmax(pcs_kineto_ready(k, found[i]->launch) - step->backward, 0) /
-                    (step->ready - step->backward);
+        ready[i] += pcs_kineto_backward(k, step, pcs_kineto_ready(k, found[i]->launch)) / backward;
     return true;
 }
 
 /* In the order of the forward pass, the other way round. */
 static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collective **buckets,
-                                      const double *ready, size_t steps)
+                                      bool has_sizes, const double *ready, size_t steps)
 {
     struct pcs_layers *layers = PCS_NEW(struct pcs_layers, 1);
     bool is_good = true;
 
     for (size_t i = n; is_good && i-- > 0;) {
         const double part = i + 1 == n ? 1 : round(1e4 * ready[i] / (double)steps) / 1e4;
-        is_good = buckets[i]->elements >= 1 &&
-                  pcs_layers_add(layers, (uint64_t)buckets[i]->elements) == 0 &&
+        is_good = pcs_layers_add(layers, has_sizes ? (uint64_t)buckets[i]->elements : 1) == 0 &&
                   (steps == 0 || pcs_layers_add_ready(layers, part) == 0);
     }
-    if (is_good && n > 0)
+    if (is_good && (has_sizes || steps > 0))
         return layers;
     pcs_layers_destroy(layers);
     return NULL;
@@ -89,9 +98,9 @@ static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collecti
 
 struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes)
 {
-    const struct pcs_kineto_collective **buckets =
+    [[gnu::cleanup(pcs_free)]] const struct pcs_kineto_collective **buckets =
         PCS_NEW(const struct pcs_kineto_collective *, 2 * k->collectives_n);
-    double *ready = PCS_NEW(double, k->collectives_n);
+    [[gnu::cleanup(pcs_free)]] double *ready = PCS_NEW(double, k->collectives_n);
     size_t n = 0, steps = 0;
 
     for (size_t i = 0; i < k->steps_n; i++) {
@@ -103,9 +112,6 @@ struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes)
     n = per_pass;
     for (size_t i = 0; i < k->steps_n; i++)
         steps += add_ready(k, &k->steps[i], n, buckets, buckets + n, ready);
-    struct pcs_layers *layers = make_layers(n, buckets, ready, steps);
-    *bytes = layers ? count_bytes(buckets, n) : 0;
-    free(buckets);
-    free(ready);
-    return layers;
+    *bytes = count_bytes(buckets, n);
+    return make_layers(n, buckets, *bytes > 0, ready, steps);
 }

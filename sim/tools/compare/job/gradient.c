@@ -23,6 +23,8 @@
 #define GLOO_RATE 1.1e9
 /* This many times are drawn to estimate the length of a step. */
 #define TIMES_DRAWN 4096
+/* A recording's buckets and link rate hold only for gradients of a similar size. */
+constexpr double GROWTH_MAX = 4;
 
 static int read_bytes(const char *text, double *bytes, struct pcs_error *error)
 {
@@ -68,8 +70,9 @@ static double measured_bytes(const struct pcs_compare_job *job)
 
     if (measured->gradient_bytes > 0)
         return parts * (double)measured->gradient_bytes;
-    return measured->layers ? parts * ELEMENT_BYTES * (double)pcs_layers_elements(measured->layers)
-                            : (double)NAN;
+    return measured->layers && measured->source == PCS_SOURCE_RECORDING
+               ? parts * ELEMENT_BYTES * (double)pcs_layers_elements(measured->layers)
+               : (double)NAN;
 }
 
 int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error)
@@ -122,8 +125,8 @@ static double find_backward_share(const struct pcs_compare_job *job)
     const struct pcs_import_result *measured = job->request->measured;
     const int passes = job->layout.micro_batches + job->layout.sizes[PCS_AXIS_PP] - 1;
 
-    if (measured && job->layers &&
-        (measured->backward_share > 0 || measured->source == PCS_SOURCE_RECORDING))
+    if (measured && (measured->source == PCS_SOURCE_RECORDING ? job->layers != NULL
+                                                              : measured->backward_share > 0))
         return measured->backward_share;
     return (sync->collective.overlap ? sync->backward_share : BACKWARD_SHARE) / passes;
 }
@@ -131,6 +134,15 @@ static double find_backward_share(const struct pcs_compare_job *job)
 double pcs_compare_gloo_s(double bytes)
 {
     return 2 * bytes / GLOO_RATE;
+}
+
+bool pcs_compare_outgrows_recording(const struct pcs_compare_job *job)
+{
+    const struct pcs_import_result *measured = job->request->measured;
+
+    return measured->source == PCS_SOURCE_RECORDING && job->request->gradient &&
+           (double)job->gradient_bytes / job->sync.replica_gpus >
+               GROWTH_MAX * (double)measured->gradient_bytes;
 }
 
 static double estimate_allreduce(struct pcs_scenario whole)
@@ -164,19 +176,16 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
     job->allreduce_s = estimate_allreduce(job->sync);
     if (isnan(job->allreduce_s) && job->sync.platform.model != PCS_PLATFORM_FILE)
         return pcs_error_set(error, "out of memory");
-    job->backward_share = find_backward_share(job);
     job->buckets = request->no_overlap ? 1 : request->buckets;
-    if (job->buckets > 0 || request->path)
-        return 0;
-    if (layers && !request->gradient && layers->n <= PCS_BUCKETS_MAX &&
-        pcs_layers_elements(layers) > 0) {
+    if (job->buckets == 0 && layers && !pcs_compare_outgrows_recording(job) &&
+        layers->n <= PCS_BUCKETS_MAX && pcs_layers_elements(layers) > 0) {
         job->layers = layers;
         job->buckets = (int)layers->n;
-        job->backward_share = find_backward_share(job);
-    } else {
+    } else if (job->buckets == 0 && !request->path) {
         const double most = fmax((double)job->gradient_bytes / BUCKET_BYTES_MIN, 1);
         job->buckets = (int)fmin(DEFAULT_BUCKETS, most);
     }
+    job->backward_share = find_backward_share(job);
     return 0;
 }
 

@@ -192,6 +192,9 @@ static inline bool pcs_compare_overlaps(const struct pcs_scenario *rule)
 /** @return about how long gloo takes to sum so many bytes, however fast the links are */
 double pcs_compare_gloo_s(double bytes);
 
+/** @return whether a measured job is given a far larger gradient than it was recorded with */
+bool pcs_compare_outgrows_recording(const struct pcs_compare_job *job);
+
 /** Write the name of a default rule with further settings. */
 void pcs_compare_name_configuration(const char *plain, struct pcs_rule_settings settings,
                                     char name[PCS_ANSWER_TEXT_SIZE]);

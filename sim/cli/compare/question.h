@@ -23,10 +23,10 @@ struct pcs_question {
     struct pcs_words inputs; /**< paths of the files that were read */
     struct pcs_words warnings;
     struct pcs_import_result measured;
-    struct pcs_import_result whole; /**< all ranks of a recording, if only some are chosen */
+    struct pcs_import_result whole; /**< all measured ranks, if only some are chosen */
     struct pcs_platform_option platform;
     struct pcs_real_run real_runs[PCS_COMPARE_REAL_RUNS_MAX];
-    struct pcs_string name;
+    struct pcs_string name, whole_layout;
     char *path;
 };
 
@@ -34,6 +34,10 @@ struct pcs_question {
  */
 int pcs_question_read(struct pcs_question *question, const struct pcs_compare_values *values,
                       int operands_n, char **operands);
+
+/** Print, in place of an answer, why the measured step is not reproduced, and what may help. */
+void pcs_question_decline(const struct pcs_question *question, const char *reason);
+
 void pcs_question_fini(struct pcs_question *question);
 
 #endif

@@ -3,16 +3,14 @@
  * each gain over what remains possible.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
 
 /* Gains agree if the throughputs differ by less than this share. */
 #define GAIN_TOLERANCE 0.05
 
-enum doubt { OF_OVERLAP, OF_TIMER, OF_PLATFORM, OF_NETWORK, DOUBTS };
+enum doubt { OF_OVERLAP, OF_TIMER, OF_PLATFORM, OF_RANKS, OF_NETWORK, DOUBTS };
 
 static const char *const notes[DOUBTS] = {
     [OF_OVERLAP] = "The times do not show whether the allreduce overlaps the backward pass. Give "
@@ -22,6 +20,8 @@ static const char *const notes[DOUBTS] = {
     [OF_PLATFORM] =
         "The measured step contradicts --platform, so the range spans both. To ask only "
         "about that platform, give --gradient too.",
+    [OF_RANKS] = "The step may include waiting for ranks without a profile, so the range reaches "
+                 "up to a fast network. Profile all ranks.",
     [OF_NETWORK] = "The times do not show this job's network, so the range reaches down to about "
                    "10 Gbit/s. Give --platform and --gradient."};
 
@@ -33,11 +33,14 @@ static bool has_doubt(const struct pcs_comparison *c, enum doubt doubt)
     if (!asked->whole || asked->whole->source == PCS_SOURCE_RECORDING)
         return false;
     if (doubt == OF_OVERLAP)
-        return is_fitted && !asked->no_overlap && !asked->buckets && !c->job.layers;
+        return is_fitted && !asked->no_overlap && !asked->buckets &&
+               !(c->job.layers && c->job.layers->ready);
     if (doubt == OF_TIMER)
         return is_fitted && !asked->no_overlap && asked->whole->lacks_whole_step;
     if (doubt == OF_PLATFORM)
         return is_fitted && asked->platform;
+    if (doubt == OF_RANKS)
+        return is_fitted && asked->whole->job_ranks > asked->whole->table->ranks;
     return !asked->platform && (!is_fitted || c->job.replicas > c->job.layout.sizes[PCS_AXIS_DP]);
 }
 
@@ -65,29 +68,30 @@ static bool reach(struct pcs_answer *answer, int i, const struct pcs_answer *oth
 static enum pcs_status try_network(struct pcs_comparison *c, enum doubt doubt,
                                    struct pcs_error *error)
 {
-    struct pcs_comparison *other = PCS_NEW(struct pcs_comparison, 1);
+    const bool keeps_fit = doubt == OF_TIMER || doubt == OF_NETWORK;
+    [[gnu::cleanup(pcs_compare_fini)]] struct pcs_comparison other = {
+        .request = keeps_fit ? c->request : c->asked};
     const double gpu_bytes = (double)c->job.gradient_bytes / c->job.rules[0].scenario.replica_gpus;
-    struct pcs_compare_overhead *overhead = &other->request.overhead;
+    struct pcs_compare_overhead *overhead = &other.request.overhead;
+    enum pcs_status status = PCS_OK;
 
-    other->request = doubt == OF_OVERLAP || doubt == OF_PLATFORM ? c->asked : c->request;
     if (doubt == OF_OVERLAP) {
-        other->request.no_overlap = true;
-        pcs_recorded_network_find(&other->network, &other->request);
-    } else if (doubt != OF_PLATFORM) {
+        other.request.no_overlap = true;
+        status = pcs_recorded_network_find(&other.network, &other.request, error);
+    } else if (keeps_fit) {
         overhead->whole_s = doubt == OF_TIMER ? c->request.whole->logged_rest_s
                                               : overhead->whole_s + pcs_compare_gloo_s(gpu_bytes);
         overhead->bucket_s = overhead->whole_s / c->job.buckets;
     }
-    const enum pcs_status status = pcs_compare_run_beside(c, other, error);
+    if (status == PCS_OK)
+        status = pcs_compare_run_beside(c, &other, error);
     bool matters = false;
     for (int i = 1; status == PCS_OK && i < c->answer.rules_n; i++)
-        matters |= reach(&c->answer, i, &other->answer) &&
+        matters |= reach(&c->answer, i, &other.answer) &&
                    (pcs_answer_shows_row(&c->answer, i) || i == pcs_answer_advise(&c->answer));
     if (matters)
         pcs_words_add(&c->warnings, "%s", notes[doubt]);
-    pcs_compare_fini(other);
-    free(other);
-    return status;
+    return other.network.misses_step ? PCS_OK : status; /* Such a network is not possible. */
 }
 
 enum pcs_status pcs_compare_try_other_networks(struct pcs_comparison *c, struct pcs_error *error)

@@ -73,8 +73,11 @@ class Computation(Case):
     def test_no_verdict_without_compute_time(self):
         for options in [], CHARGED[:1], CHARGED[1:]:
             text = self.record_pair("solo", *options, spin=1, least_us=20, spread_us=50, steps=32)
-            for text in text, self.compare("runs/sync"):
-                self.assertRegex(text, "Cannot tell.*no compute time.*Sleep")
+            answer = subprocess.run([commands.PCOLLSIM, "compare", "runs/sync", "--rules=solo"],
+                                    text=True, capture_output=True).stdout
+            for text in (text, commands.one_line(answer),
+                         self.compare("runs/sync", "--platform=cray-xc")):
+                self.assertRegex(text, "[Cc]annot tell.*no compute time.*Sleep")
                 self.assertNotIn("Keep", text)
                 for option in CHARGED:
                     self.assertEqual(option in text, option not in options)

@@ -80,7 +80,8 @@ call 0 compare 'a "job"/s.yaml' --seeds 1 --rules solo
 
 # ---- profiles: a rank reduces only its tensor part of its pipeline stage ----
 for case in dp=8:100 dp=4,tp=2:200 pp=2,dp=4:200 pp=2,dp=2,tp=2:400; do
-    call 0 compare "$PCS_SOURCE"/tests/data/import/profiles/rank*.json.gz --seeds 1 --rules solo --layout "${case%:*}"
+    call 0 compare "$PCS_SOURCE"/tests/data/import/profiles/rank*.json.gz --seeds 1 --rules solo --layout "${case%:*}" \
+        --micro-batches 64
     tr -s '\n ' ' ' < out > answer
     says answer " ${case#*:} MB of gradients"
 done
@@ -100,7 +101,7 @@ record() {
 }
 record plain ddp 12
 record real 'quorum 75%' 7.5
-call 0 compare plain --measured real --schedules
+call 0 compare plain --measured real --schedules --platform h100-ndr
 says out ' 8 MB of gradients'
 says out '^Note: A real step took 12 s'
 says out "^  real: quorum 75% +7\.50 s +$(printf %.2f "$(cell 'quorum 75%' 5)") s"

@@ -86,11 +86,13 @@ class BadInput(Case):
                 self.assert_refused(rf"recording.yaml:\d+:\d+: {key}.*{cause}",
                                     write_loop(f"times{number}", SLOW_RANK, **{key: value}))
 
-    def test_an_unknown_rule_does_not_end_the_fit_in_silence(self):
-        for name, rule in ("known", "DDP"), ("unknown", "ddp."):
-            self.compare(write_loop(name, SLOW_RANK, rule=rule))
-            self.assertEqual('"ddp." cannot be simulated' in self.text, name == "unknown")
-            self.assertEqual("and a fitted" in self.text, name == "known")
+    def test_an_unknown_rule_gives_gains_only_on_a_stated_platform(self):
+        self.compare(write_loop("known", SLOW_RANK, rule="DDP"))
+        self.assertIn("and a fitted", self.text)
+        unknown = write_loop("unknown", SLOW_RANK, rule="ddp.")
+        self.assertIn('"ddp." cannot be simulated', self.decline(unknown))
+        self.compare(unknown, "--platform", "h100-ndr")
+        self.assertIn('"ddp." cannot be simulated', self.text)
 
     def test_columns(self):
         file = Path(write_loop("times", SLOW_RANK), "rank-1.csv")

@@ -54,7 +54,8 @@ class ShapedLinks(Case):
             self.assertIn("other-network", self.rows["sync"]["caveats"])
 
     def test_a_far_larger_gradient_gets_the_default_platform(self):
-        self.compare(SHAPED / "times", "--gradient", "5MB")
+        self.assertIn("real step took 1.11 s", self.decline(SHAPED / "times", "--gradient", "5MB"))
+        self.compare(write_recording("fast", TIMES, 1_000_000, 1e9), "--gradient", "5MB")
         self.assertIn("too small to show the network", self.text)
         self.assertIn("4 ranks, h100-ndr, 5 MB", self.text)
 
@@ -101,9 +102,9 @@ class Limits(Case):
         self.assertGreater(self.figure(local, "step_s"), 0.59)
         self.assert_near(self.figure(one_level, "step_s"), self.figure(local, "step_s"), 0.01)
 
-    def test_a_step_that_no_network_explains_is_doubted(self):
-        self.compare(write_recording("times", TIMES, 400_000, 1e5))
-        self.assertIn("A real step took", self.text)
+    def test_a_step_that_no_network_explains_gives_no_gain(self):
+        recording = write_recording("times", TIMES, 400_000, 1e5)
+        self.assertIn("A real step took", self.decline(recording))
 
 
 class Files(Case):

@@ -1,5 +1,6 @@
 """Makes recordings and logs whose true network is known, and reads answers."""
 import random
+import subprocess
 import sys
 from pathlib import Path
 
@@ -57,6 +58,17 @@ class Case(commands.Case):
         self.rows = {row["rule"]: row for row in commands.read("compare.csv")}
         self.advised = next((name for name, row in self.rows.items() if row["role"] == "advised"),
                             None)
+
+    def decline(self, *arguments):
+        """Returns the text of an answer without gains."""
+        Path("compare.csv").unlink(missing_ok=True)
+        Path("compare.html").unlink(missing_ok=True)
+        done = subprocess.run([commands.PCOLLSIM, "compare", *map(str, arguments)], text=True,
+                              capture_output=True)
+        self.assertEqual(done.returncode, 2, done.stdout + done.stderr)
+        self.assertRegex(done.stdout, "^These times cannot tell what not waiting", done.stderr)
+        self.assertEqual([*Path().glob("compare.*"), *Path().glob("schedules")], [])
+        return commands.one_line(done.stdout)
 
     def assert_refused(self, pattern, *operands):
         self.assertRegex(self.refused("compare", *operands), pattern)

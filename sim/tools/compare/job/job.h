@@ -54,6 +54,7 @@ struct pcs_compare_request {
 
     /** The measured job with all its ranks, of which `measured` may be a part; or NULL. */
     const struct pcs_import_result *whole;
+    const char *whole_layout; /**< replaces `layout` for that job, if `measured` is a part */
 
     const char *name;          /**< of the workload, for the reader; required */
     const char *platform;      /**< the section `platform` as YAML flow text */

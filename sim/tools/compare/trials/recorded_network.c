@@ -5,22 +5,23 @@
 #include <sys/param.h>
 
 #include "analysis/figure_text.h"
-#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/job/loop_costs.h"
 #include "sim/tools/compare/trials/variant.h"
 #include "sim/tools/fit/root.h"
 
 /* The time of a smaller gradient is mostly latency, which says nothing about a rate. */
 #define RATE_BYTES_MIN (128 << 10)
-/* One rate cannot separate latency from bandwidth, so it holds only for similar sizes. */
-#define GROWTH_MAX 4
 #define HOST_GPUS_MAX 1024
 #define NODE_BYTES_PER_S_MAX 1e14
 /* Gloo sums around a ring, which is too costly to simulate for more ranks than this. */
 #define RING_RANKS_MAX 64
 
-/* A platform is kept if it gives the measured step within this share. */
-#define STEP_TOLERANCE 0.1
+/* A simulation reproduces the measured step if it differs by at most this share. */
+constexpr double STEP_TOLERANCE = 0.05;
+/* A stated platform is used as it is if it gives the measured step within this share. */
+constexpr double STATED_TOLERANCE = 0.1;
+/* A platform is replaced if its step is longer than the measured one by this share. */
+constexpr double TOO_SLOW_SHARE = 0.02;
 #define FASTEST_PLATFORM                                                                           \
     "{model: gpus, gpus: 8, inside: [1us + 2000GBps], between: [1us + 2000GBps]}"
 
@@ -50,7 +51,7 @@ static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_
         MAX(MIN(job->measured.steps, TRIAL_TIMES / (uint32_t)job->replicas), STEPS_MIN);
     struct pcs_rounds_calibration *calibration = NULL;
     struct pcs_answer_sample sample = {.step_s = NAN};
-    struct pcs_variant variant;
+    [[gnu::cleanup(pcs_variant_fini)]] struct pcs_variant variant = {};
     struct pcs_trial trial = {.rule = rule,
                               .variant = &variant,
                               .machine = pcs_rounds_find_unsupported(rule) ? pcs_simulator_for(rule)
@@ -63,52 +64,41 @@ static double simulate_rule(const struct pcs_compare_job *job, const struct pcs_
     trial.calibration = calibration;
     if (status == PCS_OK)
         status = pcs_trial_run(&trial, steps, NULL, &sample, error);
-    if (calibration)
-        pcs_rounds_calibration_destroy(calibration);
-    pcs_variant_fini(&variant);
+    pcs_rounds_calibration_destroy(calibration);
     return status == PCS_OK ? sample.step_s + pcs_loop_cost_s(job) : NAN;
 }
 
-/* Set simulated_step_s for the job as it was measured, on the network of @p request, or to NAN on
- * failure. Also set `buckets`. */
+/* Set simulated_step_s for the measured ranks, rule and gradient, or to NAN on failure. Everything
+ * else is as in @p request. Also set `buckets`. */
 static void simulate_measured(const struct pcs_compare_request *request,
                               struct pcs_recorded_network *network)
 {
     const struct pcs_import_result *whole = request->whole;
-    struct pcs_real_run run = {.name = request->name, .ranks = whole->table->ranks};
-    const bool has_all_ranks = whole == request->measured;
-    const bool is_log = whole->source == PCS_SOURCE_LOG;
-    const struct pcs_compare_request measured = {
-        .measured = whole,
-        .name = request->name,
-        .platform = request->platform,
-        .benchmark = request->benchmark,
-        .uses_ring = request->uses_ring,
-        .overhead = request->overhead,
-        .no_overlap = is_log && request->no_overlap,
-        .buckets = is_log ? request->buckets : 0,
-        .gradient = whole->gradient_bytes > 0 ? NULL : request->gradient,
-        .layout = has_all_ranks ? request->layout : NULL,
-        .micro_batches = has_all_ranks ? request->micro_batches : 0,
-        .rules = "", /* The real run supplies the rule. */
-        .real_runs = &run,
-        .real_runs_n = 1};
-    struct pcs_compare_job *job = PCS_NEW(struct pcs_compare_job, 1);
+    /* Copies that --ranks asks for stand for the ranks without a profile. */
+    const int ranks = MAX(MIN(request->ranks, whole->job_ranks), whole->table->ranks);
+    struct pcs_real_run run = {.name = request->name, .ranks = ranks};
+    struct pcs_compare_request measured = *request;
+    [[gnu::cleanup(pcs_compare_job_fini)]] struct pcs_compare_job job = {};
     struct pcs_error error = {.failure = PCS_FAILURE_RUN};
 
-    network->simulated_step_s = NAN;
     snprintf(run.rule, sizeof run.rule, "%s", whole->rule);
-    if (pcs_compare_job_init(job, &measured, &error) == 0) {
-        const struct pcs_scenario *rule = &job->rules[job->real_rules[0]].scenario;
-        free(job->slowdowns); /* The recorded times already show how fast their hosts were. */
-        job->slowdowns = NULL;
+    measured.measured = whole;
+    measured.ranks = ranks;
+    measured.layout = whole == request->measured ? request->layout : request->whole_layout;
+    measured.gradient = whole->gradient_bytes > 0 ? NULL : request->gradient;
+    measured.rules = ""; /* The real run supplies the rule. */
+    measured.real_runs = &run;
+    measured.real_runs_n = 1;
+    network->simulated_step_s = NAN;
+    if (pcs_compare_job_init(&job, &measured, &error) == 0) {
+        const struct pcs_scenario *rule = &job.rules[job.real_rules[0]].scenario;
+        free(job.slowdowns); /* The recorded times already show how fast their hosts were. */
+        job.slowdowns = NULL;
         network->buckets = (int)rule->collective.buckets;
-        network->simulated_step_s = simulate_rule(job, rule, &error);
+        network->simulated_step_s = simulate_rule(&job, rule, &error);
     }
     network->lacks_memory |=
         isnan(network->simulated_step_s) && error.failure == PCS_FAILURE_MEMORY;
-    pcs_compare_job_fini(job);
-    free(job);
 }
 
 /* ---- the fit --------------------------------------------------------------------------------- */
@@ -232,11 +222,11 @@ static void fit_allreduce(struct fit *fit)
 
     simulate_measured(request, network);
     const double miss = network->simulated_step_s / network->real_step_s - 1;
-    if (request->platform && !(fabs(miss) > STEP_TOLERANCE)) {
+    if (request->platform && !(fabs(miss) > STATED_TOLERANCE)) {
         network->source = PCS_NETWORK_GIVEN;
         return;
     }
-    if (miss > STEP_TOLERANCE) {
+    if (miss > TOO_SLOW_SHARE) {
         request->platform = FASTEST_PLATFORM;
         request->benchmark = NULL;
         name = "ideal links";
@@ -246,73 +236,80 @@ static void fit_allreduce(struct fit *fit)
     snprintf(network->name, sizeof network->name, "%s and a fitted %s per allreduce", name, cost);
 }
 
-/* @return whether the job that is asked about has a far larger gradient than the recorded one */
-static bool outgrows_recording(const struct pcs_compare_request *request, bool *lacks_memory)
+static enum pcs_network_source choose_source(const struct pcs_compare_job *asked)
 {
-    struct pcs_error error;
-
-    if (!request->gradient)
-        return false;
-    struct pcs_compare_job *job = PCS_NEW(struct pcs_compare_job, 1);
-    const bool is_read = pcs_compare_job_init(job, request, &error) == 0;
-    const bool outgrows =
-        is_read && (double)job->gradient_bytes / job->rules[0].scenario.replica_gpus >
-                       GROWTH_MAX * (double)request->whole->gradient_bytes;
-    *lacks_memory |= !is_read && error.failure == PCS_FAILURE_MEMORY;
-    pcs_compare_job_fini(job);
-    free(job);
-    return outgrows;
-}
-
-static enum pcs_network_source choose_source(const struct pcs_compare_request *request,
-                                             bool *lacks_memory)
-{
+    const struct pcs_compare_request *request = asked->request;
     const struct pcs_import_result *whole = request->whole;
+    const bool is_recording = whole->source == PCS_SOURCE_RECORDING;
 
-    if (whole->source != PCS_SOURCE_RECORDING)
-        return request->platform && (request->gradient || whole->gradient_bytes > 0)
-                   ? PCS_NETWORK_GIVEN
-                   : PCS_NETWORK_LOGGED;
-    if (request->platform || whole->hosts == 0)
+    if (request->platform && (is_recording || request->gradient || whole->gradient_bytes > 0))
         return PCS_NETWORK_GIVEN;
-    if (outgrows_recording(request, lacks_memory))
+    if (pcs_compare_outgrows_recording(asked))
         return PCS_NETWORK_OUTGROWN;
+    if (whole->hosts == 0)
+        return PCS_NETWORK_LOGGED;
     return whole->hosts > 1 && whole->gradient_bytes >= RATE_BYTES_MIN ? PCS_NETWORK_LINK_RATE
                                                                        : PCS_NETWORK_FIXED_COST;
 }
 
-void pcs_recorded_network_find(struct pcs_recorded_network *network,
-                               struct pcs_compare_request *request)
+static enum pcs_status check_step(struct pcs_recorded_network *network,
+                                  const struct pcs_import_result *whole, struct pcs_error *error)
+{
+    const double real_s = network->real_step_s, simulated_s = network->simulated_step_s;
+
+    if (network->lacks_rule)
+        pcs_error_set(error, "The recording's rule \"%s\" cannot be simulated.", whole->rule);
+    else if (fabs(simulated_s - real_s) > STEP_TOLERANCE * real_s)
+        pcs_error_set(error, "A real step took %.3g s, but a simulated one takes %.3g s.", real_s,
+                      simulated_s);
+    else
+        return PCS_OK;
+    network->misses_step = true;
+    return PCS_BAD_INPUT;
+}
+
+enum pcs_status pcs_recorded_network_find(struct pcs_recorded_network *network,
+                                          struct pcs_compare_request *request,
+                                          struct pcs_error *error)
 {
     const struct pcs_import_result *whole = request->whole;
     struct pcs_compare_request fitted = *request;
     struct fit fit = {.network = network, .request = &fitted};
 
     *network = (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN};
-    if (!whole || !(whole->step_s > 0 || whole->has_logged_step) ||
-        whole->job_ranks > whole->table->ranks)
-        return;
-    network->source = choose_source(request, &network->lacks_memory);
+    if (!whole || !(whole->step_s > 0 || whole->has_logged_step))
+        return PCS_OK;
+    [[gnu::cleanup(pcs_compare_job_fini)]] struct pcs_compare_job asked = {};
+    if (pcs_compare_job_init(&asked, request, error) < 0)
+        return error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_BAD_INPUT;
+    network->source = choose_source(&asked);
     network->real_step_s = whole->has_logged_step
                                ? pcs_trace_spread(whole->table).slowest_s + whole->logged_rest_s
                                : whole->step_s;
+    if (whole->source == PCS_SOURCE_RECORDING) { /* Its links are fitted to its own buckets. */
+        fitted.no_overlap = false;
+        fitted.buckets = 0;
+    }
     if (network->source == PCS_NETWORK_LOGGED)
         fit_allreduce(&fit);
     else if (network->source == PCS_NETWORK_LINK_RATE)
         fit_rate(&fit);
     else if (network->source == PCS_NETWORK_FIXED_COST)
         fit_fixed_cost(&fit);
-    else
-        simulate_measured(request, network);
+    fitted.no_overlap = request->no_overlap;
+    fitted.buckets = request->buckets;
+    simulate_measured(&fitted, network);
     if (network->lacks_memory)
-        return;
-    if (isnan(network->simulated_step_s)) {
+        return pcs_compare_out_of_memory(error);
+    if (isnan(network->simulated_step_s))
         *network =
             (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};
-    } else if (pcs_recorded_network_is_fitted(network)) {
+    const enum pcs_status status = request->platform ? PCS_OK : check_step(network, whole, error);
+    if (pcs_recorded_network_is_fitted(network)) {
         *request = fitted;
         request->platform_name = network->name;
     }
+    return status;
 }
 
 void pcs_recorded_network_widen(const struct pcs_recorded_network *network,

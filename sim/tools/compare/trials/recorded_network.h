@@ -11,7 +11,7 @@ enum pcs_network_source {
     PCS_NETWORK_GIVEN,      /**< stated by the user, or the default for lack of a recording */
     PCS_NETWORK_LINK_RATE,  /**< the rate of the links between hosts was fitted */
     PCS_NETWORK_FIXED_COST, /**< a fixed time per round was fitted, on the default platform */
-    PCS_NETWORK_LOGGED,     /**< the time of an allreduce was fitted to a log or a profile */
+    PCS_NETWORK_LOGGED,     /**< the time of an allreduce was fitted to files without hosts */
     PCS_NETWORK_OUTGROWN,   /**< the default, because the recorded gradient is far too small */
 };
 
@@ -20,6 +20,7 @@ struct pcs_recorded_network {
     double host_bytes_per_s; /**< the fitted rate */
     bool is_bound;           /**< communication was hidden, so the links may be much faster */
     bool lacks_rule;         /**< the rule of the recording could not be simulated */
+    bool misses_step;        /**< the measured step is not reproduced, so no gain is given */
     int buckets;             /**< in which that rule sends the gradient */
     bool lacks_memory;       /**< an allocation failed, so the other members mean nothing */
     double exposed_share;    /**< of the recorded step that the fit had to explain */
@@ -30,10 +31,11 @@ struct pcs_recorded_network {
 
 /**
  * Find the network, and enter a fitted one into @p request, which then borrows from @p network.
- * Blocks. A measured job that cannot be simulated leaves the request as it is.
+ * Blocks. Unless a platform is stated, it fails if the simulation misses the measured step.
  */
-void pcs_recorded_network_find(struct pcs_recorded_network *network,
-                               struct pcs_compare_request *request);
+enum pcs_status pcs_recorded_network_find(struct pcs_recorded_network *network,
+                                          struct pcs_compare_request *request,
+                                          struct pcs_error *error);
 
 static inline bool pcs_recorded_network_is_fitted(const struct pcs_recorded_network *network)
 {

@@ -8,7 +8,9 @@ def test_three_ranks(tmp_path):
 
 def test_ordinary_loops(tmp_path):
     def compare(*arguments):
-        return " ".join(pcollsim("compare", *arguments, cwd=tmp_path).split())
+        """The test's clock stands still while a rank waits, so no network explains its steps."""
+        answer = pcollsim("compare", *arguments, "--platform=h100-ndr", cwd=tmp_path)
+        return " ".join(answer.split())
 
     run_checks("on_ranks_ordinary.py", 3, tmp_path)
     assert "broadcast_buffers=False, and record again" in compare("times")

@@ -6,6 +6,8 @@
 #include <sys/stat.h>
 
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/memory_stream.h"
+#include "sim/base/yaml/yaml.h"
 #include "sim/scenario/network/cluster_file.h"
 #include "sim/scenario/network/cluster_name.h"
 
@@ -42,6 +44,28 @@ static int read_name(const char *text, struct pcs_platform_option *option, struc
     return 0;
 }
 
+/* The keys are checked when the job is read. Printing the mapping puts it on one line. */
+static int read_mapping(const char *text, struct pcs_platform_option *option,
+                        struct pcs_error *error)
+{
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
+    const struct pcs_node *keys = pcs_document_parse(&document, "--platform", text, error);
+    size_t size;
+
+    if (!keys)
+        return -1;
+    if (!pcs_node_at(keys, "preset") && !pcs_node_at(keys, "model") && !pcs_node_at(keys, "file"))
+        return pcs_error_set(error,
+                             "--platform %s: names no network; expected preset, model or file, as "
+                             "in '{preset: cray-xc, ranks_per_node: 16}'",
+                             pcs_quote(text).text);
+    FILE *out = pcs_memory_stream_open(&option->yaml, &size);
+    pcs_node_print(keys, out);
+    fclose(out);
+    option->name = pcs_text_copy(option->yaml);
+    return 0;
+}
+
 int pcs_platform_option_read(const char *text, struct pcs_benchmark_job job,
                              struct pcs_platform_option *option, struct pcs_error *error)
 {
@@ -51,8 +75,10 @@ int pcs_platform_option_read(const char *text, struct pcs_benchmark_job job,
             error, "--benchmark-ranks and --benchmark-nodes need benchmark output as --platform");
     if (!text)
         return 0;
-    return option->is_benchmark ? read_benchmark(text, job, option, error)
-                                : read_name(text, option, error);
+    if (option->is_benchmark)
+        return read_benchmark(text, job, option, error);
+    return text[strspn(text, " \t\n")] == '{' ? read_mapping(text, option, error)
+                                              : read_name(text, option, error);
 }
 
 void pcs_platform_option_fini(struct pcs_platform_option *option)

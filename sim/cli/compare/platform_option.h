@@ -1,5 +1,6 @@
 /*
- * The value of --platform: a preset as people type it, a model, a spec file, or benchmark output.
+ * The value of --platform: a preset as people type it, a model, a mapping with the keys of
+ * `platform`, a spec file, or benchmark output.
  */
 #ifndef PCS_CLI_COMPARE_PLATFORM_OPTION_H
 #define PCS_CLI_COMPARE_PLATFORM_OPTION_H

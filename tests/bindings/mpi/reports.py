@@ -244,6 +244,37 @@ class Copies(Case):
         self.assertNotIn("took no time", text)
 
 
+class Hosts(Case):
+    def check(self, counts, **costs):
+        """The true gain comes from recording the rule, with counts[i] ranks on host i."""
+        ranks, rule = sum(counts), "quorum 75%"
+        job = {"format": 2, "ranks": ranks, "collective": {"kind": "sync", "bytes": 4},
+               "platform": {"preset": "edr-fat-tree", "ranks_per_node": counts[0]}, "costs": costs}
+        self.pcollsim("platform", self.write("job.yaml", job), "-o", "shared.xml",
+                      "--hostfile=shared.txt")
+        self.pcollsim("workload", "{distribution: lognormal, median: 1ms, sigma: 0.3}",
+                      f"--ranks={ranks}", f"--samples={32 * ranks}", "--draws=delays.csv")
+        self.record_pair(rule, "-platform", "shared.xml", "-hostfile", "shared.txt", ranks=ranks,
+                         program="large_sums", elements=1 << 16, pcoll_delays="delays.csv")
+        speedup = self.figure("speedup_goodput", "runs")
+        for platform in [], ["--platform=edr-fat-tree"]:
+            self.pcollsim("compare", "runs/sync", "--rules", rule, "--seeds=1", *platform)
+            [row] = [row for row in commands.read("compare.csv") if row["rule"] == rule]
+            self.assert_near(1 + float(row["more_samples"]), speedup, 0.025)
+
+    def test_one_host(self):
+        self.check([16])
+
+    def test_several_hosts(self):
+        self.check([12, 12])
+
+    def test_uneven_hosts(self):
+        self.check([16, 4])
+
+    def test_stated_costs(self):
+        self.check([4, 4], copy_in="0.6ns", copy_out="0.6ns", reduce="0.5ns")
+
+
 class Example(Case):
     def check_rule(self, rule, *options, **keys):
         printed = self.record(rule, *options, program="network", ranks=4, **keys)

@@ -27,7 +27,7 @@ pcs_add_python_test(drawn_gains.py:long PARTS compare import LONG TIMEOUT 900
 pcs_add_python_test(measured_step.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 pcs_add_python_test(measured_step.py:long PARTS compare import LONG TIMEOUT 900
   ENVIRONMENT PCS_JOBS=600)
-foreach(name equal_work input_notes recorded_jobs recorded_network)
+foreach(name equal_work input_notes recorded_hosts recorded_jobs recorded_network)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()
 

@@ -96,6 +96,7 @@ struct pcs_compare_job {
     bool assumes_micro_batches;
     bool lacks_layout;          /**< a recorded job has larger replicas, but unknown ones */
     int replicas;               /**< that are simulated */
+    int host_ranks;             /**< of a recording, if they replace the platform's; or 0 */
     const char *no_rule;        /**< a sentence on why the job can only wait for all; or NULL */
     struct pcs_scenario source; /**< times that are not measured are drawn from this scenario */
     struct pcs_scenario sync;   /**< the job when it waits for all, without overlap */

@@ -16,4 +16,8 @@ int pcs_compare_recorded_node(const struct pcs_compare_job *job);
  *          0. Unless a recording tells, the nodes are taken to be those of the platform. */
 int pcs_compare_few_nodes(const struct pcs_compare_job *job);
 
+/** Move the job's `sync` and its settings to the hosts of a recording, unless the platform states
+ *  its ranks per node. @return 0, or -1 with @p error */
+int pcs_compare_keep_recorded_hosts(struct pcs_compare_job *job, struct pcs_error *error);
+
 #endif

@@ -7,6 +7,7 @@
 #include "platforms/slow_hosts.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/tools/compare/job/job.h"
+#include "sim/tools/compare/job/nodes.h"
 #include "sim/tools/compare/job/scenario_traces.h"
 #include "sim/tools/compare/job/selected_steps.h"
 #include "workloads/distribution.h"
@@ -262,7 +263,7 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
         (!request->measured && read_drawn(job, error) < 0))
         return -1;
     add_replica_settings(job);
-    if (pcs_compare_load(job, sync, error) < 0 ||
+    if (pcs_compare_load(job, sync, error) < 0 || pcs_compare_keep_recorded_hosts(job, error) < 0 ||
         pcs_benchmark_links_apply(&job->links, request->benchmark, sync, error) < 0)
         return -1;
     if (pcs_compare_is_measured(job) && pcs_platform_has_slow_hosts(&sync->platform)) {

@@ -4,7 +4,7 @@
 #include "sim/tools/compare/comparison.h"
 
 #define ASK_FOR_BENCHMARK "give all_reduce_perf's benchmark output as --platform."
-#define ASK_FOR_PLATFORM "name your cluster with --platform."
+#define ASK_FOR_PLATFORM "name your cluster and its ranks_per_node in --platform."
 
 /* A log or a profile gets a range instead (other_networks.c). */
 static void explain_unchecked_network(struct pcs_comparison *c)

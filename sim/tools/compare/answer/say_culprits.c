@@ -3,28 +3,24 @@
  */
 #include <ctype.h>
 
+#include <gsl/gsl_statistics_double.h>
+
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/answer/wording.h"
 #include "sim/tools/compare/culprits/slow_text.h"
-
-static struct pcs_rank_names names_of(const struct pcs_answer *answer)
-{
-    return (struct pcs_rank_names){pcs_answer_unit(answer), answer->names};
-}
 
 static void add_culprits(struct pcs_string *out, const struct pcs_answer *answer,
                          const struct pcs_slow_ranks *slow)
 {
-    const struct pcs_rank_names names = names_of(answer);
-
-    pcs_slow_text_add_names(out, slow, &names);
+    pcs_slow_text_add_names(out, slow,
+                            &(struct pcs_rank_names){pcs_answer_unit(answer), answer->names});
 }
 
 static void describe_culprits(struct pcs_string *out, const struct pcs_answer *answer,
                               const struct pcs_slow_ranks *slow)
 {
-    const struct pcs_rank_names names = names_of(answer);
-
-    pcs_slow_text_describe(out, slow, &names);
+    pcs_slow_text_describe(out, slow,
+                           &(struct pcs_rank_names){pcs_answer_unit(answer), answer->names});
 }
 
 /* ---- the advice ------------------------------------------------------------------------------ */
@@ -122,48 +118,35 @@ static int find_slowest(const struct pcs_answer *answer, uint32_t step, double *
     return slowest;
 }
 
-/* A rank for which most of the time is waited wins a majority vote that is weighted by time.
- * @return that rank if there is one, and else any rank that is ever the slowest, or -1 */
-static int vote(const struct pcs_answer *answer)
+/* @return the rank for which the others wait longest, or -1 if none is ever the slowest alone
+ * @param share  is set to its share of all waiting */
+static int find_most_awaited(const struct pcs_answer *answer, double *share)
 {
-    double lead_s = 0, waiting_s;
-    int leader = -1;
+    [[gnu::cleanup(pcs_free)]] double *awaited_s = PCS_NEW(double, answer->times_ranks);
+    double all_s = 0, waiting_s;
 
     for (uint32_t t = 0; t < answer->times_steps; t++) {
         const int slowest = find_slowest(answer, t, &waiting_s);
-        if (slowest < 0)
-            continue;
-        lead_s += slowest == leader ? waiting_s : -waiting_s;
-        if (lead_s < 0) {
-            leader = slowest;
-            lead_s = -lead_s;
-        }
-    }
-    return leader;
-}
-
-static double find_waiting_share(const struct pcs_answer *answer, int rank)
-{
-    double own_s = 0, all_s = 0, waiting_s;
-
-    for (uint32_t t = 0; t < answer->times_steps; t++) {
-        own_s += find_slowest(answer, t, &waiting_s) == rank ? waiting_s : 0;
         all_s += waiting_s;
+        if (slowest >= 0)
+            awaited_s[slowest] += waiting_s;
     }
-    return own_s / all_s;
+    const size_t leader = gsl_stats_max_index(awaited_s, 1, (size_t)answer->times_ranks);
+    *share = awaited_s[leader] / all_s;
+    return *share > 0 ? (int)leader : -1;
 }
 
 static void say_no_culprit(struct pcs_answer *answer)
 {
     const char *unit = pcs_answer_unit(answer);
-    const int leader = vote(answer);
+    double share;
+    const int leader = find_most_awaited(answer, &share);
 
     if (leader < 0) {
         pcs_string_add(&answer->slowest, "No single %s is the slowest", unit);
         pcs_string_add(&answer->slowest_why, "No rank is slower than all others in any step.");
         return;
     }
-    const double share = find_waiting_share(answer, leader);
     if (share > 0.5) {
         pcs_string_add(&answer->slowest, "No repair can be advised");
         pcs_string_add(&answer->slowest_why,

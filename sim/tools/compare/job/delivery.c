@@ -1,6 +1,5 @@
 #include "sim/tools/compare/job/delivery.h"
 
-#include <stdarg.h>
 #include <string.h>
 
 #include "sim/kinds/rules/spelling.h"
@@ -37,13 +36,6 @@ static bool suits_attach(const struct pcs_compare_job *job, const struct pcs_sce
 bool pcs_compare_needs_attach(const struct pcs_compare_job *job)
 {
     return has_trainer(job) || pcs_compare_is_recorded_hsdp(job);
-}
-
-/* The code for PyTorch's averagers replaces the optimizer of a plain loop over DDP. */
-static bool suits_averagers(const struct pcs_compare_job *job, const struct pcs_scenario *s)
-{
-    return suits_attach(job, s) && !pcs_compare_needs_attach(job) &&
-           !pcs_compare_is_mpi(job->request);
 }
 
 static bool needs_averager(const struct pcs_collective_spec *c)
@@ -108,19 +100,8 @@ double pcs_compare_memory_bytes(const struct pcs_compare_job *job, uint32_t lag)
 
 /* ---- code ------------------------------------------------------------------------------------ */
 
-/* PCS_ANSWER_CODE_SIZE has room for the longest name of a rule. */
-__attribute__((format(printf, 2, 3))) static void put(char *code, const char *format, ...)
-{
-    const size_t length = strlen(code);
-    va_list arguments;
-
-    va_start(arguments, format);
-    vsnprintf(code + length, PCS_ANSWER_CODE_SIZE - length, format, arguments);
-    va_end(arguments);
-}
-
 static void put_attach(const struct pcs_compare_job *job, const char *name, bool needs_nccl,
-                       char *out)
+                       struct pcs_string *out)
 {
     const struct pcs_import_result *measured = job->request->measured;
     const bool adds_holding = pcs_compare_lacks_overlap(job) && !strstr(name, " overlap=");
@@ -128,38 +109,40 @@ static void put_attach(const struct pcs_compare_job *job, const char *name, bool
                           : measured && measured->uses_nccl ? ", backend=\"gloo\""
                                                             : "";
 
-    put(out, "pcoll_torch.attach(%s, \"%s%s\"%s)", has_trainer(job) ? "trainer" : "model", name,
-        adds_holding ? " overlap=false" : "", backend);
+    pcs_string_add(out, "pcoll_torch.attach(%s, \"%s%s\"%s)",
+                   has_trainer(job) ? "trainer" : "model", name,
+                   adds_holding ? " overlap=false" : "", backend);
 }
 
-static void put_averager(const struct pcs_scenario *s, char *out)
+static void put_averager(const struct pcs_scenario *s, struct pcs_string *out)
 {
     const struct pcs_levels *levels = &s->collective.levels;
 
     if (levels->n == 0) {
-        put(out,
-            "from torch.distributed.algorithms.model_averaging import averagers\n"
-            "averager = averagers.PeriodicModelAverager(period=%u, warmup_steps=0)\n",
-            pcs_round_steps(&s->collective));
+        pcs_string_add(out,
+                       "from torch.distributed.algorithms.model_averaging import averagers\n"
+                       "averager = averagers.PeriodicModelAverager(period=%u, warmup_steps=0)\n",
+                       pcs_round_steps(&s->collective));
         return;
     }
-    put(out, "from collections import OrderedDict\n"
+    pcs_string_add(
+        out, "from collections import OrderedDict\n"
              "from torch.distributed.algorithms.model_averaging.hierarchical_model_averager \\\n"
              "    import HierarchicalModelAverager\n"
              "averager = HierarchicalModelAverager(period_group_size_dict=OrderedDict([");
     for (int i = 0; i < levels->n; i++)
-        put(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
-            pcs_group_size(s, levels->at[i].period - 1));
-    put(out, "]), warmup_steps=0)\n");
+        pcs_string_add(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
+                       pcs_group_size(s, levels->at[i].period - 1));
+    pcs_string_add(out, "]), warmup_steps=0)\n");
 }
 
 /* The averager alone would leave DDP's allreduce of the gradients in place. */
-static void put_weight_averaging(const struct pcs_scenario *s, char *out)
+static void put_weight_averaging(const struct pcs_scenario *s, struct pcs_string *out)
 {
-    put(out, "from torch.distributed.optim import PostLocalSGDOptimizer\n");
+    pcs_string_add(out, "from torch.distributed.optim import PostLocalSGDOptimizer\n");
     put_averager(s, out);
-    put(out, "optimizer = PostLocalSGDOptimizer(optimizer, averager)\n"
-             "model.require_backward_grad_sync = False");
+    pcs_string_add(out, "optimizer = PostLocalSGDOptimizer(optimizer, averager)\n"
+                        "model.require_backward_grad_sync = False");
 }
 
 void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool needs_nccl,
@@ -167,23 +150,25 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
 {
     const struct pcs_scenario *s = &job->rules[rule].scenario;
     const bool averages = needs_averager(&s->collective);
-    const bool suits = averages ? suits_averagers(job, s) : suits_attach(job, s);
-    char *out = row->code;
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string code = {};
     struct pcs_rule parsed;
 
-    if (!suits)
-        return;
-    if (averages) {
-        put_weight_averaging(s, out);
-    } else if (parse(job, rule, &parsed)) {
+    /* The code for PyTorch's averagers replaces the optimizer of a plain loop over DDP. */
+    if (averages && suits_attach(job, s) && !pcs_compare_needs_attach(job) &&
+        !pcs_compare_is_mpi(job->request)) {
+        put_weight_averaging(s, &code);
+    } else if (!averages && parse(job, rule, &parsed)) {
         struct pcoll_core_settings core;
         (void)pcs_rule_to_core(&parsed, s->ranks, &core);
         if (pcs_compare_is_mpi(job->request))
-            put(out, "struct pcoll_options options = {.rule = \"%s\"};", job->rules[rule].name);
+            pcs_string_add(&code, "struct pcoll_options options = {.rule = \"%s\"};",
+                           job->rules[rule].name);
         else
-            put_attach(job, job->rules[rule].name, needs_nccl, out);
+            put_attach(job, job->rules[rule].name, needs_nccl, &code);
         row->memory_bytes = pcs_compare_memory_bytes(job, pcs_rule_max_lag(&core, s->ranks));
     }
+    /* There is room for the longest name of a rule. */
+    snprintf(row->code, sizeof row->code, "%s", pcs_string_text(&code));
 }
 
 const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)

@@ -17,7 +17,7 @@ static int read_own_steps(const struct pcs_compare_job *job, uint64_t *steps,
                           struct pcs_error *error)
 {
     struct pcs_compare_job own = {.request = job->request};
-    struct pcs_scenario scenario;
+    [[gnu::cleanup(pcs_scenario_fini)]] struct pcs_scenario scenario = {};
 
     for (int i = 0; i < job->settings.items_n; i++) {
         if (strncmp(job->settings.items[i], "steps=", strlen("steps=")) != 0)
@@ -25,11 +25,8 @@ static int read_own_steps(const struct pcs_compare_job *job, uint64_t *steps,
     }
     const int rc = pcs_compare_load(&own, &scenario, error);
     pcs_words_fini(&own.settings);
-    if (rc < 0)
-        return -1;
     *steps = scenario.steps;
-    pcs_scenario_fini(&scenario);
-    return 0;
+    return rc;
 }
 
 int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *error)

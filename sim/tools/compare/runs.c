@@ -309,9 +309,17 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
     const struct pcs_compare_tasks tasks = {.work = simulate, .context = &turn, .sample = sample};
     const enum pcs_status status = pcs_compare_for_each_rule(c, tasks, error);
 
-    if (status == PCS_OK)
-        charge_new_samples(c, number);
-    return status;
+    if (status != PCS_OK)
+        return status;
+    charge_new_samples(c, number);
+    /* A gain divides by the baseline's share of work that counts, which has a rounding error. */
+    if (pcs_compare_samples(c, 0)[number].never < 1 - 1e-9)
+        return PCS_OK;
+    pcs_error_set(error,
+                  "%s: no gain exists, because workload.compute_limit drops all work; expected a "
+                  "limit within which some work ends",
+                  c->job.request->name);
+    return PCS_BAD_INPUT;
 }
 
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,

@@ -204,7 +204,8 @@ static void put_timelines(const struct pcs_answer *answer, FILE *out)
     }
     pcs_page_element(out, "h2",
                      "Why: the slowest %s of a step computes %.0f %% longer than the average one",
-                     pcs_answer_unit(answer), fmax(0, 100 * all->waiting_s / all->computing_s));
+                     pcs_answer_unit(answer),
+                     all->computing_s > 0 ? 100 * all->waiting_s / all->computing_s : 0);
     pcs_page_element(out, "p", "The picture begins with step %u of %u.", answer->timeline_step + 1,
                      answer->times_steps);
     pcs_draw_timelines(out, timelines, rules[1] != all && rules[1]->steps_n > 0 ? 2 : 1,

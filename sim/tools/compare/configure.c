@@ -2,8 +2,6 @@
  * Finds the configuration in which a default rule would be advised: with a bound on its queue, and
  * with or without overlap. Each configuration is simulated, and the best one supersedes its rule.
  */
-#include <string.h>
-
 #include "sim/tools/compare/comparison.h"
 
 /* If the position of stalls is unknown, overlap must give this many times the throughput. */
@@ -17,6 +15,16 @@
 static double speedup_of(const struct pcs_comparison *c, int rule)
 {
     return 1 + c->answer.rules[rule].more_samples.mean;
+}
+
+/* The error of a fitted network can add a loss to an interval, and so pass the advice on. */
+static int advise(const struct pcs_comparison *c)
+{
+    struct pcs_answer widened = c->answer; /* It has no sentences yet, so nothing is shared. */
+
+    for (int i = 1; i < c->job.rules_n; i++)
+        pcs_recorded_network_widen(&c->network, &widened.rules[i].more_samples);
+    return pcs_answer_advise(&widened);
 }
 
 /* @param rule  is set to the rule with these settings, which is added and simulated if it is new */
@@ -83,7 +91,7 @@ static bool awaits_configuration(const struct pcs_comparison *c, int rule)
 /* @return the next rule whose configuration could change the advice, or -1 */
 static int find_next(const struct pcs_comparison *c, bool holding_wins)
 {
-    const int advised = pcs_answer_advise(&c->answer);
+    const int advised = advise(c);
 
     if (awaits_configuration(c, advised))
         return advised;
@@ -117,7 +125,7 @@ static int find_first(const struct pcs_comparison *c)
 /* The plain rule shows what the bound costs, unless its overlap hides that. */
 static enum pcs_status find_unbounded(struct pcs_comparison *c, struct pcs_error *error)
 {
-    const int advised = pcs_answer_advise(&c->answer);
+    const int advised = advise(c);
     const int plain = advised > 0 && advised < c->job.rules_n ? c->job.rules[advised].plain : 0;
 
     if (plain == 0 || !pcs_compare_needs_bound(&c->job))
@@ -138,7 +146,7 @@ enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error
 {
     bool holding_wins = false;
 
-    c->plain_advice = pcs_answer_advise(&c->answer);
+    c->plain_advice = advise(c);
     if (c->plain_advice >= c->job.rules_n)
         c->plain_advice = -1;
     for (int rule = find_first(c); rule > 0; rule = find_next(c, holding_wins)) {

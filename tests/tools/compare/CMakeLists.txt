@@ -27,7 +27,9 @@ pcs_add_python_test(drawn_gains.py:long PARTS compare import LONG TIMEOUT 900
 pcs_add_python_test(measured_step.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 pcs_add_python_test(measured_step.py:long PARTS compare import LONG TIMEOUT 900
   ENVIRONMENT PCS_JOBS=600)
-foreach(name equal_work input_notes recorded_hosts recorded_jobs recorded_network)
+pcs_add_python_test(headline_range.py:long PARTS compare import LONG TIMEOUT 900
+  ENVIRONMENT PCS_JOBS=300 PCS_SEED=1001)
+foreach(name equal_work headline_range input_notes recorded_hosts recorded_jobs recorded_network)
   pcs_add_python_test(${name}.py PARTS compare import SANITIZED_LONG TIMEOUT 300)
 endforeach()
 

@@ -148,8 +148,9 @@ Test(answer, is_to_keep_waiting_below_5_percent)
     const struct made_rule nearly[] = {{8, 0.03, 0.5, false}, {1, 0.049, 0.1, false}};
     const struct made_rule enough[] = {{8, 0.03, 0.5, false}, {1, 0.051, 0.1, false}};
 
-    expect(answer_of(little, 2, 0), -1, "Keep waiting for all: not waiting gains 4 % at most");
-    expect(answer_of(nearly, 2, 0), -1, "Keep waiting for all: not waiting gains less than 5 %");
+    /* The intervals reach one point higher. */
+    expect(answer_of(little, 2, 0), -1, "Keep waiting for all: not waiting gains 5 % at most");
+    expect(answer_of(nearly, 2, 0), -1, "Keep waiting for all: not waiting gains 6 % at most");
     expect(answer_of(enough, 2, 0), 2,
            "Waiting for the first rank may give 5 % more samples per hour");
 }

@@ -25,7 +25,7 @@ step() { within sync 5 1 "$1" "$2"; }
 
 # ---- replicas ----
 # The independent recurrence sends a small gradient whole, hence --no-overlap here and below.
-run "$data/replicas.csv" --seeds 20 --no-overlap
+run "$data/replicas.csv" --seeds 20 --no-overlap --platform h100-ndr # Only chance is open.
 step 9.12 9.14
 gain "$half" 22 24
 within "$half" 3 100 18 21

@@ -14,7 +14,7 @@ class GradientSize(Case):
     def test_only_the_default_is_called_assumed(self):
         for size in [], ["--gradient", "400MB"]:
             self.compare("{distribution: lognormal, median: 1s, sigma: 0.3}", "--ranks", 4,
-                         "--rules", "solo", "--machine", "rounds", "--seeds", 2, *size)
+                         "--rules", "solo", "--machine", "rounds", "--seeds", 3, *size)
             for text in self.text, Path("compare.html").read_text():
                 self.assertIn("Memory: up to", text)
                 for words in "GB with the assumed gradient size", "(assumed)":

@@ -51,11 +51,6 @@ static int find_fastest(const struct pcs_answer *answer,
     return best;
 }
 
-double pcs_answer_greatest_gain(const struct pcs_answer *answer)
-{
-    return gain_of(answer, find_fastest(answer, NULL));
-}
-
 double pcs_answer_lossless_gain(const struct pcs_answer *answer)
 {
     return gain_of(answer, find_fastest(answer, loses_nothing));
@@ -76,7 +71,7 @@ static int find_freshest(const struct pcs_answer *answer, double gain_min)
 static int advise_rule(const struct pcs_answer *answer)
 {
     const int cautious = find_fastest(answer, pcs_answer_is_cautious);
-    const double bold_min = PCS_ANSWER_GAIN_PART * pcs_answer_greatest_gain(answer);
+    const double bold_min = PCS_ANSWER_GAIN_PART * gain_of(answer, find_fastest(answer, NULL));
 
     if (gain_of(answer, cautious) < PCS_ANSWER_GAIN_MIN)
         return find_freshest(answer, fmax(bold_min, PCS_ANSWER_GAIN_MIN));

@@ -7,6 +7,8 @@
 #ifndef PCS_COMPARE_ANSWER_ANSWER_H
 #define PCS_COMPARE_ANSWER_ANSWER_H
 
+#include <math.h>
+
 #include "analysis/finding/caveats.h"
 #include "analysis/finding/goodput.h"
 #include "analysis/html/page.h"
@@ -25,6 +27,8 @@
 #define PCS_ANSWER_GAIN_MIN PCS_GAIN_MIN
 /** The part of a greater gain that a fresher rule or a repair needs to be advised instead. */
 #define PCS_ANSWER_GAIN_PART (2.0 / 3)
+/** Gains on two networks agree if the throughputs differ by less than this share. */
+#define PCS_ANSWER_RANGE_MIN 0.05
 
 /** Greatest number of simulations of a rule. */
 #define PCS_ANSWER_SEEDS_MAX 1000
@@ -169,22 +173,13 @@ bool pcs_answer_is_cautious(const struct pcs_answer_rule *rule);
 
 static inline bool pcs_answer_may_advise(const struct pcs_answer_rule *rule)
 {
-    return rule->role == PCS_ROLE_RULE && !rule->is_superseded;
+    return rule->role == PCS_ROLE_RULE && !rule->is_superseded && !(rule->more_samples.low < 0);
 }
 
+/** @return whether the gain depends on what is open, so that its interval is shown in its place */
 static inline bool pcs_answer_has_range(const struct pcs_answer_rule *rule)
 {
-    return rule->most_change > rule->least_change;
-}
-
-static inline double pcs_answer_least_gain(const struct pcs_answer_rule *rule)
-{
-    return (1 + rule->more_samples.mean) * (1 + rule->least_change) - 1;
-}
-
-static inline double pcs_answer_most_gain(const struct pcs_answer_rule *rule)
-{
-    return (1 + rule->more_samples.mean) * (1 + rule->most_change) - 1;
+    return fmax(1 + rule->most_change, 1 / (1 + rule->least_change)) >= 1 + PCS_ANSWER_RANGE_MIN;
 }
 
 /** @return whether row @p i is reported at all; of the configurations only the advised one is */
@@ -199,10 +194,7 @@ bool pcs_answer_misses_check(const struct pcs_answer *answer, const struct pcs_a
 /** @return the first row with @p role, or -1 */
 int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role role);
 
-/** @return the greatest gain in samples of any simulated rule, at least 0 */
-double pcs_answer_greatest_gain(const struct pcs_answer *answer);
-
-/** @return the same among the rules under which every gradient counts */
+/** @return the greatest gain of an advisable rule under which every gradient counts, or 0 */
 double pcs_answer_lossless_gain(const struct pcs_answer *answer);
 
 /** @return the row to advise, or -1 to keep waiting for all */

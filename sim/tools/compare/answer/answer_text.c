@@ -38,11 +38,11 @@ struct pcs_time_unit pcs_answer_time_unit(const struct pcs_answer *answer)
 
 void pcs_answer_gain_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
 {
-    const double percent = round(100 * pcs_answer_least_gain(rule));
+    const double percent = round(100 * rule->more_samples.mean);
 
     if (pcs_answer_has_range(rule))
-        snprintf(text, PCS_ANSWER_TEXT_SIZE, "%+.0f to %+.0f %%", percent + 0.0,
-                 100 * pcs_answer_most_gain(rule));
+        snprintf(text, PCS_ANSWER_TEXT_SIZE, "%+ld to %+.0f %%",
+                 lround(100 * rule->more_samples.low), 100 * rule->more_samples.high);
     else
         snprintf(text, PCS_ANSWER_TEXT_SIZE, percent != 0 ? "%+.0f %%" : "0 %%", percent);
 }

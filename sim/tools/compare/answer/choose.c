@@ -74,9 +74,7 @@ static void put_interval(const struct pcs_estimate *more, char text[PCS_ANSWER_T
 
     snprintf(low, sizeof low, "%.*f", is_times, is_times + factor * more->low);
     snprintf(high, sizeof high, "%.*f", is_times, is_times + factor * more->high);
-    if (isnan(more->low))
-        pcs_answer_put(text, "one run");
-    else if (strcmp(low, high) == 0) /* nearer than what is printed */
+    if (strcmp(low, high) == 0) /* nearer than what is printed */
         pcs_answer_put(text, "%s %s", low, is_times ? "times" : "%");
     else
         pcs_answer_put(text, "%s to %s %s", low, high, is_times ? "times" : "%");
@@ -142,7 +140,7 @@ static void say_gain(struct pcs_answer *answer)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
     const bool is_cautious = pcs_answer_is_cautious(rule);
-    const double more = (1 + rule->more_steps.mean) * (1 + rule->least_change) - 1;
+    const double more = pcs_answer_has_range(rule) ? rule->more_steps.low : rule->more_steps.mean;
     char steps[PCS_ANSWER_TEXT_SIZE];
 
     add_deed(answer, &answer->headline);
@@ -161,76 +159,64 @@ static void say_gain(struct pcs_answer *answer)
                    steps);
 }
 
-/* The sentence beside "keep waiting": what would help instead, or how uncertain the advice is. */
-static void say_alternative(struct pcs_answer *answer, bool is_open)
+/** @return the upper end of a row's interval, or its gain if it has none */
+static double most_gain(const struct pcs_answer_rule *rule)
 {
-    const int balanced = pcs_answer_find_row(answer, PCS_ROLE_BALANCED);
-    char gain[PCS_ANSWER_TEXT_SIZE];
-    double high = 0;
-
-    for (int i = 1; i < answer->rules_n; i++)
-        if (pcs_answer_may_advise(&answer->rules[i]))
-            high = fmax(high, answer->rules[i].more_samples.high);
-    if (high >= 1.5 * PCS_ANSWER_GAIN_MIN && !is_open) {
-        pcs_answer_put(answer->turns,
-                       "This is uncertain: the interval of one rule reaches a gain of %.0f %%.",
-                       100 * high);
-    } else if (balanced >= 0 && answer->rules[balanced].more_samples.mean >= PCS_ANSWER_GAIN_MIN) {
-        pcs_answer_put_gain(pcs_answer_most_gain(&answer->rules[balanced]), gain);
-        pcs_answer_put(answer->turns, "Balancing the work would give up to %s.", gain);
-    }
+    return fmax(rule->more_samples.mean, rule->more_samples.high);
 }
 
-/** @return the listed rule whose range reaches highest, if that would be worth advising; or NULL */
+/** @return the listed rule whose interval reaches highest, if it may be worth advising but depends
+ *          on what is open or may lose; or NULL */
 static const struct pcs_answer_rule *find_open_gain(const struct pcs_answer *answer)
 {
-    const struct pcs_answer_rule *open = NULL;
+    const struct pcs_answer_rule *top = answer->rules;
 
-    for (const struct pcs_answer_rule *rule = answer->rules; rule < answer->rules + answer->rules_n;
-         rule++) {
-        if (rule->role == PCS_ROLE_RULE && rule->plain == 0 && pcs_answer_has_range(rule) &&
-            pcs_answer_most_gain(rule) >= (open ? pcs_answer_most_gain(open) : PCS_ANSWER_GAIN_MIN))
-            open = rule;
-    }
-    return open;
+    for (const struct pcs_answer_rule *rule = top; rule < answer->rules + answer->rules_n; rule++)
+        if (rule->role == PCS_ROLE_RULE && rule->plain == 0 && most_gain(rule) > most_gain(top))
+            top = rule;
+    const bool is_open = pcs_answer_has_range(top) || top->more_samples.low < 0;
+    return is_open && most_gain(top) >= PCS_ANSWER_GAIN_MIN ? top : NULL;
 }
 
-/** @param best  the greatest gain, below PCS_ANSWER_GAIN_MIN */
-static void say_keep_waiting(struct pcs_answer *answer, double best)
+static void say_keep_waiting(struct pcs_answer *answer)
 {
     const struct pcs_answer_rule *all = &answer->rules[0];
     const double waiting = fmax(all->waiting_s, 0) / all->step_s.mean;
     const struct pcs_answer_rule *open = find_open_gain(answer);
+    const int balanced = pcs_answer_find_row(answer, PCS_ROLE_BALANCED);
+    char gain[PCS_ANSWER_TEXT_SIZE];
+    double most = 0;
 
     pcs_answer_put(answer->emphasis, "Keep waiting for all");
-    say_alternative(answer, open);
+    if (balanced >= 0 && answer->rules[balanced].more_samples.mean >= PCS_ANSWER_GAIN_MIN) {
+        pcs_answer_put_gain(most_gain(&answer->rules[balanced]), gain);
+        pcs_answer_put(answer->turns, "Balancing the work would give up to %s.", gain);
+    }
     if (answer->no_rule) {
         pcs_string_add(&answer->headline, "%s: this job can use no other rule", answer->emphasis);
         pcs_string_add(&answer->price, "%s", answer->no_rule);
         return;
     }
-    if (answer->gains_by_removal) {
+    for (int i = 1; i < answer->rules_n; i++)
+        if (answer->rules[i].role == PCS_ROLE_RULE && !answer->rules[i].is_superseded)
+            most = fmax(most, most_gain(&answer->rules[i]));
+    pcs_answer_put(gain, most < 0.005 ? "nothing" : "%.0f %% at most", 100 * most);
+    if (answer->gains_by_removal && !(open && open->more_samples.mean >= PCS_ANSWER_GAIN_MIN)) {
         pcs_string_add(&answer->headline,
                        "%s: a gain requires removing the loop's other collectives",
                        answer->emphasis);
-        pcs_string_add(&answer->price, "With the loop as it is, not waiting gains %s.",
-                       best < 0.005 ? "nothing" : "less than 5 %");
+        pcs_string_add(&answer->price, "With the loop as it is, not waiting gains %s.", gain);
         return;
     }
     if (open)
         pcs_string_add(&answer->headline, "%s: a gain is not certain (%ld to %.0f %%)",
-                       answer->emphasis, lround(100 * pcs_answer_least_gain(open)),
-                       100 * pcs_answer_most_gain(open));
-    else if (best < 0.005)
-        pcs_string_add(&answer->headline, "%s: not waiting gains nothing", answer->emphasis);
-    else if (best < PCS_ANSWER_GAIN_MIN - 0.005)
-        pcs_string_add(&answer->headline, "%s: not waiting gains %.0f %% at most", answer->emphasis,
-                       100 * best);
-    else /* would be rounded up to what is enough */
-        pcs_string_add(&answer->headline, "%s: not waiting gains less than 5 %%", answer->emphasis);
+                       answer->emphasis, lround(100 * open->more_samples.low),
+                       100 * open->more_samples.high);
+    else
+        pcs_string_add(&answer->headline, "%s: not waiting gains %s", answer->emphasis, gain);
     pcs_string_add(&answer->price,
                    waiting < EVEN ? "The %ss wait for each other only %.0f %% of the time."
-                   : open
+                   : most >= 2 * PCS_ANSWER_GAIN_MIN || open
                        ? "The %ss wait for each other %.0f %% of the time."
                        : "The %ss wait for each other %.0f %% of the time, but no rule gains much.",
                    pcs_answer_unit(answer), 100 * waiting);
@@ -271,17 +257,15 @@ static void spread(struct pcs_estimate *gain, const struct pcs_answer_rule *rule
     gain->high = (1 + high) * (1 + rule->most_change) - 1;
 }
 
-/* What may lose is not advised. A line without overlap then gives way to the one with it. */
+/* A line without overlap that may lose gives way to the one with it. */
 static void take_range(struct pcs_answer *answer, struct pcs_answer_rule *rule)
 {
-    spread(&rule->more_steps, rule);
-    spread(&rule->more_samples, rule);
-    if (!pcs_answer_may_advise(rule) || pcs_answer_least_gain(rule) >= 0)
-        return;
-    rule->is_superseded = true;
-    if (rule->fallback > 0)
-        answer->rules[rule->fallback].is_superseded =
-            pcs_answer_least_gain(&answer->rules[rule->fallback]) < 0;
+    if (pcs_answer_has_range(rule) || !isnan(rule->more_samples.low)) {
+        spread(&rule->more_steps, rule);
+        spread(&rule->more_samples, rule);
+    }
+    if (rule->fallback > 0 && rule->more_samples.low < 0)
+        answer->rules[rule->fallback].is_superseded = false;
 }
 
 void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *slow,
@@ -293,23 +277,24 @@ void pcs_answer_choose(struct pcs_answer *answer, const struct pcs_slow_ranks *s
         answer->rules[evened].more_samples.mean < PCS_ANSWER_GAIN_MIN)
         memmove(&answer->rules[evened], &answer->rules[evened + 1],
                 (size_t)(--answer->rules_n - evened) * sizeof *answer->rules);
-    for (int i = 0; i < answer->rules_n; i++)
+    for (int i = 0; i < answer->rules_n; i++) {
         name_rule(answer, i);
-    for (int i = 0; i < answer->rules_n; i++)
-        if (pcs_answer_has_range(&answer->rules[i]))
-            take_range(answer, &answer->rules[i]);
+        take_range(answer, &answer->rules[i]);
+    }
     answer->chosen = answer->lacks_compute ? -1 : pcs_answer_advise(answer);
     if (answer->lacks_compute)
         say_cannot_tell(answer);
     else if (answer->chosen < 0)
-        say_keep_waiting(answer, pcs_answer_greatest_gain(answer));
+        say_keep_waiting(answer);
     else if (answer->rules[answer->chosen].role == PCS_ROLE_RULE)
         say_gain(answer);
     else
         pcs_answer_say_repair(answer, slow, slow_counted);
     pcs_answer_say_slowest(answer, slow);
     say_causes(answer);
-    if (answer->chosen >= 0 && !pcs_answer_has_range(&answer->rules[answer->chosen]))
+    if (answer->chosen >= 0 && isnan(answer->rules[0].more_samples.low))
+        pcs_answer_put(answer->interval, "one run");
+    else if (answer->chosen >= 0 && !pcs_answer_has_range(&answer->rules[answer->chosen]))
         put_interval(&answer->rules[answer->chosen].more_samples, answer->interval);
 }
 

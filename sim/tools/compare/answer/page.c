@@ -12,20 +12,12 @@ static const char how_chosen[] =
     "two thirds of the advisable rule's gain; the fastest cautious rule (75 % of gradients on "
     "time, the others at most two "
     "steps late, none lost), unless a bolder rule has twice its throughput; the bolder rule with "
-    "most gradients on time among those with two thirds of the greatest gain. The row \"all, "
-    "balanced\" is the bound for spreading the same work evenly.";
+    "most gradients on time among those with two thirds of the greatest gain. A rule whose range "
+    "includes a loss is not advised. The row \"all, balanced\" is the bound for spreading the same "
+    "work evenly. Light ends show the range over chance and over any networks that remain "
+    "possible. The times are those of the network that is named below.";
 
 /* ---- gain and price ----------------------------------------------------------------------- */
-
-static const char *describe_light_ends(const struct pcs_answer *answer)
-{
-    for (int i = 0; i < answer->rules_n; i++)
-        if (pcs_answer_lists_row(answer, i) && pcs_answer_has_range(&answer->rules[i]))
-            return " A rule whose range includes a loss is not advised. Light ends: the range over "
-                   "the networks that remain possible, widened by sampling error. The times are "
-                   "those of the network that is named below.";
-    return isnan(answer->rules[0].more_samples.low) ? "" : " Light ends: 95 % interval.";
-}
 
 static void put_rules(const struct pcs_answer *answer, FILE *out)
 {
@@ -61,7 +53,7 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     }
     fputs("</table></div>\n", out);
     pcs_page_caveats(out, answer->remarks);
-    pcs_page_element(out, "p class=\"note\"", "%s%s", how_chosen, describe_light_ends(answer));
+    pcs_page_element(out, "p class=\"note\"", "%s", how_chosen);
 }
 
 static void put_differences(const struct pcs_answer *answer, const struct pcs_answer_check *check,
@@ -280,8 +272,7 @@ static void put_figures(const struct pcs_answer *answer, FILE *out)
 
 void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
 {
-    const bool has_interval =
-        *answer->interval && !isnan(answer->rules[answer->chosen].more_samples.low);
+    const bool has_interval = *answer->interval && !isnan(answer->rules[0].more_samples.low);
     char certainty[3 * PCS_ANSWER_TEXT_SIZE];
 
     snprintf(certainty, sizeof certainty, "%s%s%s%s%sLearning is not simulated.",

@@ -22,13 +22,14 @@ void pcs_answer_put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE])
 
 void pcs_answer_put_row_gain(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
 {
-    const double least = pcs_answer_least_gain(rule), most = pcs_answer_most_gain(rule);
+    const struct pcs_estimate *gain = &rule->more_samples;
 
     if (!pcs_answer_has_range(rule))
-        pcs_answer_put_gain(least, text);
-    else if (most >= 1)
-        pcs_answer_put(text, "%.1f to %.1f times the samples per hour", 1 + least, 1 + most);
+        pcs_answer_put_gain(gain->mean, text);
+    else if (gain->high >= 1)
+        pcs_answer_put(text, "%.1f to %.1f times the samples per hour", 1 + gain->low,
+                       1 + gain->high);
     else
-        pcs_answer_put(text, "%ld to %.0f %% more samples per hour", lround(100 * least),
-                       100 * most);
+        pcs_answer_put(text, "%ld to %.0f %% more samples per hour", lround(100 * gain->low),
+                       100 * gain->high);
 }

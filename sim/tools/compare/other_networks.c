@@ -7,9 +7,6 @@
 
 #include "sim/tools/compare/comparison.h"
 
-/* Gains agree if the throughputs differ by less than this share. */
-#define GAIN_TOLERANCE 0.05
-
 enum doubt { OF_OVERLAP, OF_TIMER, OF_PLATFORM, OF_RANKS, OF_NETWORK, DOUBTS };
 
 static const char *const notes[DOUBTS] = {
@@ -44,7 +41,7 @@ static bool has_doubt(const struct pcs_comparison *c, enum doubt doubt)
     return !asked->platform && (!is_fitted || c->job.replicas > c->job.layout.sizes[PCS_AXIS_DP]);
 }
 
-/* @return whether the range of the row has grown */
+/* @return whether the other gain differs enough to give the row a range */
 static bool reach(struct pcs_answer *answer, int i, const struct pcs_answer *other)
 {
     struct pcs_answer_rule *row = &answer->rules[i];
@@ -58,11 +55,9 @@ static bool reach(struct pcs_answer *answer, int i, const struct pcs_answer *oth
         if (strcmp(other->rules[k].name, row->name) == 0)
             gain = other->rules[k].more_samples.mean;
     const double change = (1 + gain) / (1 + row->more_samples.mean) - 1;
-    if (!(fmax(change, -change / (1 + change)) >= GAIN_TOLERANCE))
-        return false;
     row->least_change = fmin(row->least_change, change);
     row->most_change = fmax(row->most_change, change);
-    return true;
+    return fmax(change, -change / (1 + change)) >= PCS_ANSWER_RANGE_MIN;
 }
 
 static enum pcs_status try_network(struct pcs_comparison *c, enum doubt doubt,

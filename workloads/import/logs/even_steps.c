@@ -35,16 +35,16 @@ static void try_phases(struct search *s, struct pcs_sum own)
 static bool has_unconfirmed_timer(const struct search *s, uint64_t timers)
 {
     const struct pcs_sum step = pcs_sum_plus(s->best, s->k->blocked);
-    const double small_s = PCS_SAME_SHARE * pcs_sum_mean(s->logs, step);
+    uint64_t unconfirmed = 0;
 
     for (int i = -1; (i = pcs_next_metric(timers, i)) >= 0;) {
         const double otherwise =
             pcs_sum_unevenness(s->logs, (struct pcs_sum){step.plus ^ pcs_bit(i), step.minus});
-        if (2 * otherwise < s->unevenness - 1e-9 ||
-            (otherwise < 2 * s->unevenness + 1e-9 && pcs_set_mean(s->logs, pcs_bit(i)) > small_s))
+        if (2 * otherwise < s->unevenness - 1e-9)
             return true;
+        unconfirmed |= otherwise < 2 * s->unevenness + 1e-9 ? pcs_bit(i) : 0;
     }
-    return false;
+    return pcs_set_mean(s->logs, unconfirmed) > PCS_EVEN_SHARE * pcs_sum_mean(s->logs, s->best);
 }
 
 /* @return the known phases, if these are too few to make up the own time */
@@ -85,7 +85,7 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
                 s.unevenness - 1e-9)
             return pcs_sum_of(0);
     }
-    if (s.best.plus && has_unconfirmed_timer(&s, lone | (s.best.plus & k->unknown)))
+    if (s.best.plus && has_unconfirmed_timer(&s, lone | k->unknown))
         return pcs_sum_of(0);
     return s.best;
 }
@@ -101,7 +101,7 @@ struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const s
             const struct pcs_sum own = {pcs_bit(i) | (lacks & 1 ? k->data : 0),
                                         lacks & 2 ? 0 : k->blocked};
             const struct pcs_sum step = pcs_sum_plus(own, k->blocked);
-            if (pcs_sum_unevenness(logs, step) < least - 1e-9 &&
+            if ((lacks ? 1.5 : 1) * pcs_sum_unevenness(logs, step) < least - 1e-9 &&
                 pcs_sum_adds_waiting(logs, own, step) &&
                 pcs_sum_fits(logs, own.minus, pcs_sum_of(pcs_bit(i))) &&
                 pcs_sum_may_include(logs, own.plus, own.minus)) {
@@ -145,6 +145,12 @@ void pcs_logs_recognize_waiting(struct pcs_logs *logs)
         best = left < least ? i : best;
         least = fmin(least, left);
     }
-    logs->waiting = pcs_bit(best);
-    logs->waiting = is_waiting(logs, best, k.waits & pcs_bit(best)) ? pcs_bit(best) : 0;
+    if (!(k.waits & pcs_bit(best)) && pcs_sum_unevenness(logs, pcs_sum_of(pcs_bit(best))) <
+                                          pcs_sum_unevenness(logs, pcs_sum_of(k.blocked)))
+        return;
+    logs->waiting |= pcs_bit(best);
+    if (is_waiting(logs, best, k.waits & pcs_bit(best)))
+        pcs_logs_close_accounts(logs, false);
+    else
+        logs->waiting &= ~pcs_bit(best);
 }

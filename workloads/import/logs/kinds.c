@@ -7,7 +7,7 @@ static uint64_t with_role(const struct pcs_logs *logs, enum pcs_log_role role)
     return pcs_metrics_with_role(logs, role) & ~logs->sparse;
 }
 
-static uint64_t find_longest(const struct pcs_logs *logs, uint64_t set)
+uint64_t pcs_logs_find_longest(const struct pcs_logs *logs, uint64_t set)
 {
     uint64_t longest = pcs_first_metric(set);
 
@@ -69,14 +69,15 @@ struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs)
                   : k.blocked & ~(collectives ? collectives : syncs) & ~logs->own.minus;
     k.blocked = (k.blocked & ~k.waits) | logs->waiting;
     k.unknown = (with_role(logs, PCS_LOG_UNKNOWN) | k.waits) & ~logs->waiting;
-    const uint64_t step = find_longest(logs, k.wholes); /* Others may differ only by the loading. */
+    const uint64_t step =
+        pcs_logs_find_longest(logs, k.wholes); /* Others may differ only by the loading. */
     if (k.wholes != step && pcs_sum_fits(logs, step, pcs_sum_of((k.wholes & ~step) | k.data)) &&
         __builtin_popcountll(k.wholes) == 2)
         k.wholes = step;
     k.overlaps = k.compute ? k.passes : 0;
     for (int role = PCS_LOG_COMPUTE; role < PCS_LOG_PART; role++) {
         const uint64_t same = with_role(logs, (enum pcs_log_role)role);
-        const uint64_t longest = find_longest(logs, same);
+        const uint64_t longest = pcs_logs_find_longest(logs, same);
         k.phases |= longest & ~k.overlaps;
         for (int i = -1; (i = pcs_next_metric(same & ~longest, i)) >= 0;) {
             const struct pcs_log_name *outer = &logs->metrics[pcs_next_metric(longest, -1)].name;
@@ -103,11 +104,13 @@ uint64_t pcs_logs_correct_roles(struct pcs_logs *logs)
         [PCS_LOG_OPTIMIZER] = with_role(logs, PCS_LOG_OPTIMIZER)};
     uint64_t joined = 0;
 
-    for (int i = -1; (i = pcs_next_metric(blocked, i)) >= 0;) {
+    for (int i = -1; (i = pcs_next_metric(blocked | with_role(logs, PCS_LOG_UNKNOWN), i)) >= 0;) {
         struct pcs_log_name *name = &logs->metrics[i].name;
-        if (!is_timed[name->phase]) {
+        if (!is_timed[name->phase] &&
+            (blocked & pcs_bit(i) || (name->phase <= PCS_LOG_BACKWARD &&
+                                      pcs_log_names_collective(logs->metrics[i].title)))) {
             name->role = name->phase;
-            joined |= pcs_bit(i);
+            joined |= blocked & pcs_bit(i);
         }
     }
     const uint64_t wholes = with_role(logs, PCS_LOG_WHOLE);
@@ -122,13 +125,25 @@ uint64_t pcs_logs_correct_roles(struct pcs_logs *logs)
     return joined;
 }
 
+double pcs_logs_misfit(const struct pcs_logs *logs, const struct pcs_kinds *k, uint64_t work)
+{
+    if (k->blocked)
+        return pcs_sum_unevenness(logs, pcs_sum_of(work | k->blocked));
+    return k->wholes ? pcs_sum_describe(logs, (struct pcs_sum){pcs_first_metric(k->wholes), work})
+                           .lowest_swing
+                     : 0;
+}
+
 uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
     uint64_t nested = 0;
 
-    for (int i = -1; k->compute && (i = pcs_next_metric(k->phases & ~k->compute, i)) >= 0;)
-        nested |=
-            pcs_sum_follows(logs, pcs_sum_of(k->compute), pcs_sum_of(pcs_bit(i))) ? pcs_bit(i) : 0;
+    for (int i = -1; k->compute && (i = pcs_next_metric(k->phases & ~k->compute, i)) >= 0;) {
+        if (pcs_sum_follows(logs, pcs_sum_of(k->compute), pcs_sum_of(pcs_bit(i))) ||
+            (!k->blocked && pcs_logs_misfit(logs, k, k->phases & ~pcs_bit(i)) <
+                                0.85 * pcs_logs_misfit(logs, k, k->phases)))
+            nested |= pcs_bit(i);
+    }
     return nested;
 }
 
@@ -157,4 +172,19 @@ bool pcs_logs_contradict(const struct pcs_logs *logs, struct pcs_sum own, uint64
     return blocked && !logs->options.has_stages && !pcs_sum_is_even(logs, step) &&
            pcs_sum_unevenness(logs, pcs_sum_of(blocked)) >
                PCS_EVEN_SHARE * pcs_sum_mean(logs, step);
+}
+
+const char *pcs_logs_find_fault(const struct pcs_logs *logs, const struct pcs_kinds *k,
+                                struct pcs_sum own)
+{
+    const struct pcs_sum step = pcs_sum_of(pcs_logs_find_longest(logs, k->wholes));
+    const struct pcs_sum_figures figures = pcs_sum_describe(logs, own);
+
+    if (step.plus && !(own.plus & k->wholes) && pcs_sum_is_even(logs, step) &&
+        figures.highest > (1 + PCS_EVEN_SHARE) * pcs_sum_describe(logs, step).highest)
+        return "may include each other, as the sum exceeds the step";
+    if (own.minus && 10 * (figures.highest - figures.lowest) <= figures.swing &&
+        !pcs_sum_looks_like_waiting(logs, own.minus, own))
+        return "may time only the transfer, as the rest of the step is equal on all ranks";
+    return NULL;
 }

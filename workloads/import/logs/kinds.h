@@ -20,6 +20,9 @@ struct pcs_kinds {
 
 struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs);
 
+/** @return the set with only the longest metric of @p set */
+uint64_t pcs_logs_find_longest(const struct pcs_logs *logs, uint64_t set);
+
 /** @return whether the phases include the compute time or both passes */
 bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t phases);
 
@@ -27,6 +30,10 @@ bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t phases);
  *  with its waiting, unless another metric times that pass. A "step" that is far shorter than the
  *  passes is the optimizer's, as in DeepSpeed. @return the metrics of the first kind */
 uint64_t pcs_logs_correct_roles(struct pcs_logs *logs);
+
+/** @return by how much @p work misses the step: on some rank beside the collective, or else on the
+ *          slowest rank in some step; 0 if the log has neither */
+double pcs_logs_misfit(const struct pcs_logs *logs, const struct pcs_kinds *k, uint64_t work);
 
 /** @return the phases with which the compute time rises, so that they seem to be parts of it */
 uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k);
@@ -36,6 +43,10 @@ bool pcs_logs_pass_holds_collective(const struct pcs_logs *logs, const struct pc
 
 /** @return whether the times in @p blocked differ between ranks, and not as @p own explains */
 bool pcs_logs_contradict(const struct pcs_logs *logs, struct pcs_sum own, uint64_t blocked);
+
+/** @return why @p own cannot be the own time, as words that follow its name; or NULL */
+const char *pcs_logs_find_fault(const struct pcs_logs *logs, const struct pcs_kinds *k,
+                                struct pcs_sum own);
 
 /* ---- even_steps.c ---- */
 
@@ -48,10 +59,15 @@ struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const s
 /** Give a timer of unknown meaning the role of a collective if its values show that it is one. */
 void pcs_logs_recognize_waiting(struct pcs_logs *logs);
 
+/* ---- guess.c ---- */
+
+/** @return the own time that the values suggest. The metrics get the roles that lead to it. */
+struct pcs_sum pcs_logs_guess_own_time(struct pcs_logs *logs);
+
 /* ---- refusals.c: each names the metrics of @p subject, and returns -1 ---- */
 
 /** Refuse a log that has several readings, and offer the options that choose among them. */
-int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact);
+int pcs_logs_refuse_readings(struct pcs_logs *logs, uint64_t subject, const char *fact);
 
 /** Refuse a log that probably lacks the own times, and offer `own`. Returns 0 under
  * --times-are-compute. */

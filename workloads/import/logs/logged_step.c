@@ -48,6 +48,8 @@ int pcs_logs_find_step(struct pcs_logs *logs)
         (logs->own.minus ? logs->options.column != NULL
                          : blocked && pcs_sum_adds_waiting(logs, logs->own, step));
     bool has_whole = step.plus & k.wholes;
+    if (has_whole && logs->own.minus) /* It holds all timers of the collective already. */
+        step = pcs_sum_of(logs->own.plus & (k.wholes | k.data));
     const double slowest_s = pcs_sum_describe(logs, logs->own).highest;
     for (int i = -1; !has_whole && (i = pcs_next_metric(k.wholes, i)) >= 0;) {
         const struct pcs_sum whole = pcs_sum_of(pcs_bit(i));

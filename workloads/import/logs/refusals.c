@@ -2,39 +2,73 @@
  * Words the refusal of a log whose own times are in doubt, with the options that would settle it.
  */
 #include <stdcountof.h>
+#include <stdlib.h>
+#include <string.h>
 
 #include "workloads/import/logs/kinds.h"
 
 /* A refusal offers at most so many sums. */
 #define READINGS_MAX 4
+#define JOB_OFFER "--column '%s' if the label only describes the job"
 
 struct reading {
     struct pcs_sum own;
     bool may_lack_phase; /* otherwise it is left out if the collective's times contradict it */
 };
 
-/* @return whether the reading is possible, and so was offered */
-static bool offer(const struct pcs_logs *logs, const struct pcs_kinds *k, struct reading reading,
-                  struct pcs_string *text)
+/* An offer passes the same checks as a reading. The time that `untimed` adds is not known yet. */
+static bool is_possible(const struct pcs_logs *logs, const struct pcs_kinds *k, struct pcs_sum own,
+                        bool adds_untimed)
+{
+    const size_t cells = (size_t)logs->import->ranks.n * (size_t)logs->import->steps.n;
+
+    if (!own.plus || pcs_logs_find_fault(logs, k, own) ||
+        (k->blocked && pcs_sum_follows(logs, own, pcs_sum_of(k->blocked))))
+        return false;
+    double *seconds = calloc(cells, sizeof *seconds);
+    bool is_good = seconds;
+    logs->import->lacks_memory |= !seconds;
+    for (size_t cell = 0; is_good && cell < cells; cell++) {
+        seconds[cell] = pcs_sum_at(logs, own, cell);
+        is_good = !(seconds[cell] < -1e-12);
+    }
+    is_good =
+        is_good && (own.minus || adds_untimed || !pcs_import_finds_waiting(logs->import, seconds));
+    free(seconds);
+    return is_good;
+}
+
+static void add_once(struct pcs_words *offers, const char *text)
+{
+    for (int i = 0; i < offers->items_n; i++) {
+        if (strcmp(offers->items[i], text) == 0)
+            return;
+    }
+    pcs_words_add(offers, "%s", text);
+}
+
+static void offer(const struct pcs_logs *logs, const struct pcs_kinds *k, struct reading reading,
+                  struct pcs_words *offers)
 {
     const struct pcs_sum own = reading.own;
     const uint64_t blocked = k->blocked ? k->blocked : k->waits & ~own.plus;
-    const bool is_short = pcs_logs_contradict(logs, own, blocked);
-    const bool adds_untimed = is_short && (!k->wholes || own.plus & k->wholes);
-    const bool is_plain = !is_short || !(own.minus || own.plus & k->wholes);
+    /* Under --column, only the names tell which timers are those of the collective. */
+    const bool is_short = pcs_logs_contradict(logs, own, blocked) &&
+                          !(blocked & ~pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION));
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
-    if (!own.plus || !pcs_sum_fits(logs, own.minus, pcs_sum_of(own.plus)) ||
-        (is_short && !reading.may_lack_phase))
-        return false;
-    if (adds_untimed)
-        pcs_string_add(text, "%s--column '%s + " PCS_LOG_UNTIMED "'",
-                       pcs_string_separator(text, " or "), pcs_sum_format(logs, own));
-    if (is_plain)
-        pcs_string_add(text, "%s--column '%s'%s", pcs_string_separator(text, " or "),
-                       pcs_sum_format(logs, own),
+    if (is_short && !reading.may_lack_phase)
+        return;
+    if (is_short && (!k->wholes || own.plus & k->wholes) && is_possible(logs, k, own, true)) {
+        pcs_string_set(&text, "--column '%s + " PCS_LOG_UNTIMED "'", pcs_sum_format(logs, own));
+        add_once(offers, text.bytes);
+    }
+    if ((!is_short || !(own.minus || own.plus & k->wholes)) && is_possible(logs, k, own, false)) {
+        pcs_string_set(&text, "--column '%s'%s", pcs_sum_format(logs, own),
                        is_short && k->blocked ? " if the collective's timer runs beside the work"
                                               : "");
-    return true;
+        add_once(offers, text.bytes);
+    }
 }
 
 static struct pcs_log_names list_names(const struct pcs_logs *logs, uint64_t set)
@@ -50,25 +84,14 @@ int pcs_logs_suspect(const struct pcs_logs *logs, uint64_t subject, const char *
 {
     if (logs->options.times_are_own)
         return 0;
+    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
+    const struct pcs_sum own = is_possible(logs, &k, logs->own, false) ? logs->own : pcs_sum_of(0);
     return pcs_import_refuse_all(logs->import,
                                  "%s %s, and then cannot tell which rank is slow; record the job "
                                  "with pcoll_torch.record()%s%s%s",
                                  list_names(logs, subject).text, fact,
-                                 logs->own.plus ? ". If it does not, give --column '" : "",
-                                 pcs_sum_format(logs, logs->own), logs->own.plus ? "'" : "");
-}
-
-/* Of several unknown timers, this one is the likeliest to hold the straggler. */
-static uint64_t find_most_uneven(const struct pcs_logs *logs, uint64_t set)
-{
-    uint64_t most = pcs_first_metric(set);
-
-    for (int i = -1; (i = pcs_next_metric(set & ~most, i)) >= 0;) {
-        if (pcs_sum_unevenness(logs, pcs_sum_of(pcs_bit(i))) >
-            pcs_sum_unevenness(logs, pcs_sum_of(most)))
-            most = pcs_bit(i);
-    }
-    return most;
+                                 own.plus ? ". If it does not, give --column '" : "",
+                                 pcs_sum_format(logs, own), own.plus ? "'" : "");
 }
 
 /* If the step less the collective is even, that timer has only the transfer, and not the wait. */
@@ -81,13 +104,12 @@ static uint64_t find_waits(const struct pcs_logs *logs, const struct pcs_kinds *
     return k->blocked | (k->wholes && pcs_sum_is_even(logs, rest) ? k->waits : 0);
 }
 
-int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, const char *fact)
+static struct pcs_words offer_by_names(const struct pcs_logs *logs, struct pcs_kinds k)
 {
-    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
     const uint64_t all = k.all, whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
                    waits = find_waits(logs, &k),
                    inside = pcs_logs_pass_holds_collective(logs, &k) ? k.blocked : 0,
-                   first = find_most_uneven(logs, k.unknown), others = k.unknown & ~first,
+                   first = pcs_sum_find_most_uneven(logs, k.unknown), others = k.unknown & ~first,
                    rest = all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse;
     const bool is_work = all && pcs_sum_looks_like_work(logs, k.unknown, pcs_sum_of(all)) &&
                          !pcs_sum_follows(logs, pcs_sum_of(all), pcs_sum_of(k.unknown));
@@ -113,22 +135,40 @@ int pcs_logs_refuse_readings(const struct pcs_logs *logs, uint64_t subject, cons
         {{rest, 0}, false},
         {{k.blocked ? rest & ~others : 0, 0}, false},
         {{k.blocked ? rest & k.unknown : 0, 0}, false}};
-    struct pcs_string text = {};
+    struct pcs_words offers = {};
 
     for (size_t i = 0, n = 0; i < countof(readings) && n < READINGS_MAX; i++) {
-        size_t same = 0;
-        while (readings[same].own.plus != readings[i].own.plus ||
-               readings[same].own.minus != readings[i].own.minus)
-            same++;
-        n += same == i && offer(logs, &k, readings[i], &text);
+        const int known = offers.items_n;
+        offer(logs, &k, readings[i], &offers);
+        n += offers.items_n > known;
     }
+    return offers;
+}
+
+/* What the values suggest comes first, but the search for it changes the roles of the metrics. */
+int pcs_logs_refuse_readings(struct pcs_logs *logs, uint64_t subject, const char *fact)
+{
+    const struct pcs_kinds k = pcs_logs_find_kinds(logs);
     const char *column = k.phases ? NULL : pcs_logs_find_job_column(logs);
-    if (column)
-        pcs_string_add(&text, "%s--column '%s' if the label only describes the job",
-                       pcs_string_separator(&text, " or "), column);
-    const char *offers = pcs_import_keep(logs->import, &text);
+    const bool is_job_likely = column && k.waits && !k.wholes;
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words named = offer_by_names(logs, k), offers = {};
+    struct pcs_string text = {};
+
+    if (is_job_likely)
+        pcs_words_add(&offers, JOB_OFFER, column);
+    if (k.unknown || !(k.phases || k.wholes)) {
+        const struct reading guess = {pcs_logs_guess_own_time(logs), true};
+        const struct pcs_kinds guessed = pcs_logs_find_kinds(logs);
+        offer(logs, &guessed, guess, &offers);
+    }
+    for (int i = 0; i < named.items_n; i++)
+        add_once(&offers, named.items[i]);
+    if (column && !is_job_likely)
+        pcs_words_add(&offers, JOB_OFFER, column);
+    for (int i = 0; i < offers.items_n; i++)
+        pcs_string_add(&text, "%s%s", i > 0 ? " or " : "as in ", offers.items[i]);
     return pcs_import_refuse_all(
-        logs->import,
-        "%s %s; name a rank's own time, which excludes the wait for other ranks, %s%s",
-        list_names(logs, subject).text, fact, *offers ? "as in " : "with --column", offers);
+        logs->import, "%s %s; name a rank's own time, which excludes the wait for other ranks, %s",
+        list_names(logs, subject).text, fact,
+        text.length > 0 ? pcs_import_keep(logs->import, &text) : "with --column");
 }

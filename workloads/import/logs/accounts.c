@@ -1,0 +1,301 @@
+/*
+ * Leaves out the timers that would count a time twice. Arithmetic decides: a total is the sum of
+ * its parts in every row, and the work and the time in the collective add up to the step.
+ */
+#include <math.h>
+
+#include "workloads/import/logs/kinds.h"
+#include "workloads/import/logs/parts.h"
+
+struct accounts {
+    struct pcs_logs *logs;
+    struct pcs_moments m;
+    uint64_t timers, wholes, calls, unknown;
+    bool is_guess;
+};
+
+static void leave_out(struct accounts *a, uint64_t set)
+{
+    set &= a->timers & ~(a->logs->own.plus | a->logs->own.minus);
+    a->timers &= ~set;
+    a->calls &= ~set;
+    a->logs->active &= ~set;
+    a->logs->waiting &= ~set;
+}
+
+static int find_longest(const struct accounts *a, uint64_t set)
+{
+    for (int place = 0; place < a->m.n; place++) {
+        if (set & a->timers & pcs_bit(a->m.order[place]))
+            return a->m.order[place];
+    }
+    return -1;
+}
+
+static uint64_t with_word(const struct accounts *a, uint64_t set, const char *words)
+{
+    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;)
+        set &= pcs_log_has_word(a->logs->metrics[i].title, words) ? set : ~pcs_bit(i);
+    return set;
+}
+
+/* @return the standard deviation of a sum after @p timer is added to its subtrahends, or taken out
+ */
+static double sd_otherwise(const struct accounts *a, struct pcs_sum sum, int timer)
+{
+    return pcs_moments_of(&a->m, (struct pcs_sum){sum.plus, sum.minus ^ pcs_bit(timer)}).sd;
+}
+
+/* @return whether no timer of @p set is in the sum, or missing from it, only for its length */
+static bool is_steadiest(const struct accounts *a, struct pcs_sum sum, uint64_t set)
+{
+    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;) {
+        if (sd_otherwise(a, sum, i) < 0.9 * pcs_moments_of(&a->m, sum).sd)
+            return false;
+    }
+    return true;
+}
+
+/* ---- totals ---------------------------------------------------------------------------------- */
+
+/* @return whether the name of a total of work says at least as much as those of its parts */
+static bool outranks(const struct accounts *a, int total, uint64_t parts)
+{
+    const enum pcs_log_role role = a->logs->metrics[total].name.role;
+    uint64_t greater = pcs_metrics_with_role(a->logs, PCS_LOG_COMPUTE);
+
+    for (int other = PCS_LOG_FORWARD; other <= PCS_LOG_BACKWARD; other++)
+        greater |=
+            other != (int)role ? pcs_metrics_with_role(a->logs, (enum pcs_log_role)other) : 0;
+    return role == PCS_LOG_COMPUTE || (role < PCS_LOG_COMMUNICATION && !(parts & greater));
+}
+
+static void settle_total(struct accounts *a, int total, uint64_t parts)
+{
+    const bool is_even = pcs_sum_evens_out(a->logs, pcs_bit(total), parts);
+    const bool adds_transfer =
+        !(parts & ~a->unknown) &&
+        pcs_sum_is_common(
+            a->logs, (struct pcs_sum){pcs_bit(total), pcs_sum_find_most_uneven(a->logs, parts)});
+
+    if (a->calls & pcs_bit(total) && !(parts & ~(a->calls | a->unknown)))
+        return; /* The step decides whether all parts of the communication block. */
+    if (!(parts & (a->calls | a->wholes)) && (!is_even || !(parts & a->unknown)) &&
+        (outranks(a, total, parts) || adds_transfer))
+        leave_out(a, parts);
+    else if (is_even && !a->wholes && total == a->m.order[0])
+        a->wholes = pcs_bit(total);
+    else
+        leave_out(a, pcs_bit(total));
+}
+
+/* The longest timer is the step if it is equal on all ranks and varies with the steps. A pass may
+   then hold the collective instead, and an unknown time far beyond all others may be a rate. */
+static void find_step(struct accounts *a)
+{
+    const int i = a->m.order[0];
+    const uint64_t others = a->timers & ~pcs_bit(i);
+    const bool may_be_rate = a->unknown & pcs_bit(i) &&
+                             a->m.mean[i] > 3 * pcs_moments_of(&a->m, pcs_sum_of(others)).mean;
+
+    if (!a->wholes && a->m.n > 0 && a->logs->metrics[i].name.role >= PCS_LOG_OPTIMIZER &&
+        !(a->calls & pcs_bit(i)) && !may_be_rate &&
+        pcs_sum_is_common(a->logs, pcs_sum_of(pcs_bit(i))) &&
+        pcs_sum_evens_out(a->logs, pcs_bit(i), others))
+        a->wholes = pcs_bit(i);
+}
+
+static double find_greatest_sd(const struct accounts *a, uint64_t set)
+{
+    double variance = 0;
+
+    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;)
+        variance = fmax(variance, a->m.covariance[i][i]);
+    return sqrt(variance);
+}
+
+static void find_totals(struct accounts *a)
+{
+    for (int place = a->m.n; place-- > 0;) {
+        const int i = a->m.order[place];
+        const uint64_t parts =
+            a->timers & ~a->wholes & pcs_bit(i)
+                ? pcs_moments_find_parts(&a->m, pcs_sum_of(pcs_bit(i)), a->timers, PCS_EVEN_SHARE)
+                : 0;
+        const struct pcs_sum less = {pcs_bit(i), parts};
+        const struct pcs_rest rest = pcs_moments_of(&a->m, less);
+        if (parts != pcs_first_metric(parts) &&
+            4 * hypot(rest.sd, rest.mean / 10) < find_greatest_sd(a, pcs_bit(i) | parts) &&
+            rest.sd < PCS_TIMER_SHARE * a->m.mean[a->m.order[0]] && is_steadiest(a, less, parts))
+            settle_total(a, i, parts);
+    }
+}
+
+/* ---- communication --------------------------------------------------------------------------- */
+
+static void subtract_overlap(struct accounts *a, int call, int overlap)
+{
+    struct pcs_log_metric *metric = &a->logs->metrics[call];
+    const size_t cells = (size_t)a->logs->import->ranks.n * (size_t)a->logs->import->steps.n;
+
+    if ((a->logs->own.plus | a->logs->own.minus) & (pcs_bit(call) | pcs_bit(overlap)))
+        return;
+    for (size_t cell = 0; cell < cells; cell++)
+        metric->seconds[cell] -= a->logs->metrics[overlap].seconds[cell];
+    metric->overlap = a->logs->metrics[overlap].title;
+    leave_out(a, pcs_bit(overlap));
+    pcs_moments_measure(&a->m, a->logs, a->timers, false);
+}
+
+/* Without timers of the work, only the names say whether a part of the communication blocks. */
+static void find_exposed(struct accounts *a)
+{
+    const uint64_t overlaps = with_word(a, a->calls | a->unknown, " overlap overlapped "),
+                   exposed = with_word(a, a->calls, " exposed ");
+    const int call = find_longest(a, a->calls & ~overlaps), overlap = find_longest(a, overlaps);
+
+    if (call >= 0 && exposed && pcs_sum_fits(a->logs, exposed, pcs_sum_of(pcs_bit(call))))
+        leave_out(a, (pcs_bit(call) | overlaps) & ~exposed);
+    else if (call >= 0 && overlap >= 0 &&
+             pcs_sum_fits(a->logs, overlaps, pcs_sum_of(pcs_bit(call))))
+        subtract_overlap(a, call, overlap);
+    for (int i = -1; (i = pcs_next_metric(overlaps & a->calls, i)) >= 0;)
+        a->logs->metrics[i].name.role = PCS_LOG_UNKNOWN;
+    a->calls &= ~overlaps;
+    a->unknown |= overlaps;
+}
+
+/* @return those of @p timers that rise and fall with the waiting in @p calls */
+static uint64_t find_echoes(const struct accounts *a, uint64_t timers, uint64_t calls)
+{
+    for (int i = -1; (i = pcs_next_metric(timers, i)) >= 0;) {
+        if (!(1.25 * sd_otherwise(a, pcs_sum_of(calls), i) <
+              pcs_moments_of(&a->m, pcs_sum_of(calls)).sd))
+            timers &= ~pcs_bit(i);
+    }
+    return timers;
+}
+
+/** The whole step, or nothing, less the timers of the work and of the collective. */
+struct balance {
+    struct pcs_sum rest;
+    double sd;
+};
+
+/* A later balance must be twice as steady as an earlier one, which is simpler. */
+static void try_balance(const struct accounts *a, struct pcs_sum rest, struct balance *best)
+{
+    rest.minus |= pcs_moments_find_parts(&a->m, rest, a->timers & ~a->wholes, PCS_SAME_SHARE);
+    const double sd = pcs_moments_of(&a->m, rest).sd;
+
+    if (rest.minus & a->calls && rest.minus & ~a->calls && 2 * sd < best->sd - 1e-9 &&
+        (a->is_guess ? 1.5 : 3) * sd <
+            pcs_moments_of(&a->m, pcs_sum_of(rest.minus & a->calls)).sd &&
+        (a->is_guess || is_steadiest(a, rest, a->timers & ~a->wholes & ~a->calls & ~rest.plus)))
+        *best = (struct balance){rest, sd};
+}
+
+/* Without a step, the sum must be equal on all ranks. An overlap is taken from the collective. */
+static struct balance find_balance(const struct accounts *a)
+{
+    const uint64_t step = a->wholes ? pcs_bit(find_longest(a, a->wholes)) : 0;
+    const int longest = find_longest(a, a->calls);
+    struct balance best = {.sd = INFINITY};
+
+    try_balance(a, (struct pcs_sum){step, step ? 0 : a->calls}, &best);
+    for (int place = 0; !step && place < a->m.n; place++) {
+        if (a->calls & pcs_bit(a->m.order[place]))
+            try_balance(a, (struct pcs_sum){0, pcs_bit(a->m.order[place])}, &best);
+    }
+    for (int i = -1; (i = pcs_next_metric(a->timers & a->unknown & ~a->calls, i)) >= 0;) {
+        if (pcs_sum_fits(a->logs, pcs_bit(i), pcs_sum_of(pcs_bit(longest))))
+            try_balance(a, (struct pcs_sum){step | pcs_bit(i), pcs_bit(longest)}, &best);
+    }
+    return best;
+}
+
+/* The timers that add up to the step are the right ones, whatever the others are called.
+ * @return whether there are such timers */
+static bool close_step(struct accounts *a)
+{
+    if (!a->wholes)
+        pcs_moments_measure(&a->m, a->logs, a->timers, true);
+    if (find_longest(a, a->calls) < 0)
+        return false;
+    const struct balance balance = find_balance(a);
+    const uint64_t others = a->timers & ~a->wholes & ~balance.rest.minus & ~balance.rest.plus;
+    const int call = find_longest(a, a->calls),
+              overlap = find_longest(a, balance.rest.plus & ~a->wholes);
+    const uint64_t echoes = find_echoes(a, others & a->calls, balance.rest.minus & a->calls);
+
+    /* Without a step, a second collective can balance other work. */
+    if (!balance.rest.minus ||
+        (!a->wholes &&
+         pcs_moments_of(&a->m, pcs_sum_of(others & a->calls & ~echoes)).sd > 2 * balance.sd))
+        return false;
+    /* Nor does anything show then whether a steady timer counts, or one after the collective. */
+    const uint64_t judged =
+        a->wholes ? others : a->calls | a->unknown | pcs_metrics_with_role(a->logs, PCS_LOG_DATA);
+    for (int i = -1; (i = pcs_next_metric(others & judged, i)) >= 0;) {
+        if (a->wholes || sd_otherwise(a, balance.rest, i) > 2 * balance.sd + 1e-9)
+            leave_out(a, pcs_bit(i));
+    }
+    if (overlap >= 0)
+        subtract_overlap(a, call, overlap);
+    a->logs->waiting |= balance.rest.minus & a->calls & a->unknown;
+    return true;
+}
+
+/* Collectives that run in turn stay, and are summed. */
+static void leave_out_inner_calls(struct accounts *a)
+{
+    const uint64_t calls = a->calls & (a->is_guess ? a->timers : ~a->unknown | a->logs->waiting);
+    const int longest = find_longest(a, calls);
+
+    if (longest < 0 || calls == pcs_bit(longest))
+        return;
+    const struct pcs_sum outer = pcs_sum_of(pcs_bit(longest)),
+                         rest = {outer.plus, calls & ~outer.plus};
+    /* An exposed time differs from the whole communication by what each rank hides. */
+    if (outer.plus & a->unknown & ~a->logs->waiting && !pcs_sum_is_common(a->logs, rest))
+        return;
+    if (pcs_sum_mean(a->logs, rest) > -PCS_SAME_SHARE * pcs_sum_mean(a->logs, outer) &&
+        (4 * pcs_moments_of(&a->m, rest).sd < pcs_moments_of(&a->m, outer).sd ||
+         (pcs_sum_fits(a->logs, rest.minus, outer) &&
+          pcs_sum_follows(a->logs, outer, pcs_sum_of(rest.minus))))) {
+        leave_out(a, rest.minus);
+        a->logs->waiting |= outer.plus & a->unknown;
+    }
+}
+
+void pcs_logs_close_accounts(struct pcs_logs *logs, bool is_guess)
+{
+    const uint64_t timers =
+        logs->active & ~logs->sparse & ~pcs_metrics_with_role(logs, PCS_LOG_ASIDE);
+    struct accounts a = {.logs = logs,
+                         .is_guess = is_guess,
+                         .timers = timers,
+                         .wholes = pcs_metrics_with_role(logs, PCS_LOG_WHOLE) & timers,
+                         .calls =
+                             pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION) | logs->waiting,
+                         .unknown = pcs_metrics_with_role(logs, PCS_LOG_UNKNOWN)};
+
+    if (timers == pcs_first_metric(timers))
+        return;
+    pcs_moments_measure(&a.m, logs, timers, false);
+    find_exposed(&a);
+    find_step(&a);
+    find_totals(&a);
+    for (int i = -1; (i = pcs_next_metric(a.wholes, i)) >= 0;)
+        logs->metrics[i].name.role = PCS_LOG_WHOLE;
+    for (int i = -1; (i = pcs_next_metric(a.calls, i)) >= 0;)
+        a.calls |= find_echoes(&a, a.unknown & a.timers & ~a.wholes & ~a.calls, pcs_bit(i));
+    if (close_step(&a))
+        return;
+    leave_out_inner_calls(&a);
+    for (int i = -1;
+         is_guess && a.calls && (i = pcs_next_metric(a.unknown & a.timers & ~a.calls, i)) >= 0;) {
+        if (pcs_sum_lies_in_transfer(logs, pcs_bit(i), a.calls) && find_longest(&a, a.calls) >= 0)
+            subtract_overlap(&a, find_longest(&a, a.calls), i);
+    }
+}

@@ -194,16 +194,10 @@ static void find_steps(const struct horovod *h, struct cell *cells)
 /* @return the first step whose gradients are reduced after @p at_us */
 static uint32_t step_at(const struct horovod *h, const struct cell *cells, double at_us)
 {
-    uint32_t first = 0;
+    const size_t row_size = ((size_t)h->ranks + 1) * sizeof *cells;
 
-    for (uint32_t end = h->steps; first < end;) {
-        const uint32_t middle = first + (end - first) / 2;
-        if (cells[(middle + 1) * ((size_t)h->ranks + 1) - 1].last < at_us)
-            first = middle + 1;
-        else
-            end = middle;
-    }
-    return first;
+    return (uint32_t)pcs_import_count_below(cells + h->ranks, h->steps, row_size,
+                                            offsetof(struct cell, last), at_us);
 }
 
 /* Waiting for another tensor is no own time. A tensor that few steps have belongs to an evaluation,

@@ -120,9 +120,8 @@ struct pcs_kineto {
 
 /* How many of the items have a lower value of this member, in the order of which they are. */
 #define PCS_KINETO_BELOW(k, items, member, value)                                                  \
-    pcs_kineto_below((k)->items, (k)->items##_n, sizeof *(k)->items,                               \
-                     offsetof(__typeof__(*(k)->items), member), value)
-size_t pcs_kineto_below(const void *items, size_t n, size_t size, size_t member, double value);
+    pcs_import_count_below((k)->items, (k)->items##_n, sizeof *(k)->items,                         \
+                           offsetof(__typeof__(*(k)->items), member), value)
 
 /** Put everything in order, launches and kernels together. @return whether there is memory */
 bool pcs_kineto_arrange(struct pcs_kineto *k);

@@ -13,7 +13,7 @@
 /* @return the total length of the periods before @p at */
 static double sum_before(const struct pcs_kineto_busy *periods, size_t n, double at)
 {
-    n = pcs_kineto_below(periods, n, sizeof *periods, offsetof(struct pcs_kineto_busy, start), at);
+    n = pcs_import_count_below(periods, n, sizeof *periods, offsetof(typeof(*periods), start), at);
     return n == 0 ? 0 : periods[n - 1].before + fmin(at, periods[n - 1].end) - periods[n - 1].start;
 }
 

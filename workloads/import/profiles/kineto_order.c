@@ -24,20 +24,6 @@ static void sort(void *items, size_t n, size_t size, size_t member)
 #define SORT(k, items, member)                                                                     \
     sort((k)->items, (k)->items##_n, sizeof *(k)->items, offsetof(__typeof__(*(k)->items), member))
 
-size_t pcs_kineto_below(const void *items, size_t n, size_t size, size_t member, double value)
-{
-    size_t first = 0;
-
-    while (n > first) {
-        const size_t middle = first + (n - first) / 2;
-        if (*(const double *)((const char *)items + middle * size + member) < value)
-            first = middle + 1;
-        else
-            n = middle;
-    }
-    return first;
-}
-
 /* @return the launch of the work with this correlation; one at its own start if it is missing */
 static struct pcs_kineto_launch find_launch(struct pcs_kineto *k, double correlation, double start)
 {

@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "sim/base/text/allocate.h"
+#include "workloads/import/internal.h"
 
 /* Fewer calls in a row can be parts of one step. */
 #define BLOCK_MIN 4
@@ -55,16 +56,8 @@ int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_resu
 
 size_t pcs_rank_use_count_before(struct pcs_rank_use use, double moment_s)
 {
-    size_t low = 0, high = use.n;
-
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (use.calls[middle].end_s < moment_s)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return pcs_import_count_below(use.calls, use.n, sizeof *use.calls,
+                                  offsetof(struct pcs_call_time, end_s), moment_s);
 }
 
 static struct pcs_rank_use calls_of(const struct division *d, int vector)

@@ -144,8 +144,8 @@ struct pcs_kineto_collective pcs_kineto_describe(const struct pcs_event *event);
 /** Fill in the metadata that kernels lack from the host calls around their launches. */
 void pcs_kineto_complete_from_calls(struct pcs_kineto *k);
 
-/** Take gloo's operations as the collectives. @return whether there is memory */
-bool pcs_kineto_use_gloo(struct pcs_kineto *k);
+/** Take gloo's operations as the collectives of a profile that has no others. */
+void pcs_kineto_use_gloo(struct pcs_kineto *k);
 
 /** Mark the reductions of gradients. @return NULL, or why the profile cannot be used */
 const char *pcs_kineto_find_gradients(struct pcs_kineto *k);

@@ -141,7 +141,7 @@ static void pair_with_calls(struct pcs_kineto *k, enum pcs_kineto_operation oper
     }
 }
 
-bool pcs_kineto_use_gloo(struct pcs_kineto *k)
+void pcs_kineto_use_gloo(struct pcs_kineto *k)
 {
     /* Gloo runs a reduce-scatter as one or several allreduces, unless the profile has any. */
     bool has_scatters = false;
@@ -153,9 +153,8 @@ bool pcs_kineto_use_gloo(struct pcs_kineto *k)
     pair_with_calls(k, PCS_KINETO_REDUCE_SCATTER, false);
     pair_with_calls(k, PCS_KINETO_ALLREDUCE, !has_scatters);
     k->is_gloo = true;
-    for (size_t i = 0; i < k->gloo_n; i++) {
-        if (!PCS_KINETO_ADD(k, collectives, k->gloo[i]))
-            return false;
-    }
-    return true;
+    k->collectives = k->gloo;
+    k->collectives_n = k->gloo_n;
+    k->gloo = NULL;
+    k->gloo_n = 0;
 }

@@ -85,7 +85,7 @@ bool pcs_kineto_is_in_backward(const struct pcs_kineto *k, double at)
     return n > 0 && at <= k->backwards[n - 1].end;
 }
 
-static bool arrange_collectives(struct pcs_kineto *k)
+static void arrange_collectives(struct pcs_kineto *k)
 {
     for (size_t i = 0; i < k->collectives_n; i++) {
         struct pcs_kineto_collective *c = &k->collectives[i];
@@ -96,10 +96,9 @@ static bool arrange_collectives(struct pcs_kineto *k)
     SORT(k, calls, start);
     SORT(k, gloo, start);
     pcs_kineto_complete_from_calls(k);
-    if (k->collectives_n == 0 && !k->calls_nccl && !pcs_kineto_use_gloo(k))
-        return false;
+    if (k->collectives_n == 0 && !k->calls_nccl)
+        pcs_kineto_use_gloo(k);
     SORT(k, collectives, launch);
-    return true;
 }
 
 /* Count the kernels that steps have launched, and those of them that are there. */
@@ -129,8 +128,7 @@ bool pcs_kineto_arrange(struct pcs_kineto *k)
     SORT(k, launches, correlation);
     for (size_t i = 0; i < k->kernels_n; i++)
         k->kernels[i].launch = find_launch(k, k->kernels[i].launch, k->kernels[i].start).at;
-    if (!arrange_collectives(k))
-        return false;
+    arrange_collectives(k);
     count_kernels(k);
     SORT(k, kernels, launch);
     for (size_t i = 0; i < k->kernels_n; i++)

@@ -103,7 +103,6 @@ struct pcs_kineto {
     /* Findings. */
     struct pcs_dictionary site_names;
     struct pcs_kineto_site *sites; /* in the order of their names */
-    size_t sites_n;
     struct pcs_process_group between_replicas; /* in which the gradients are summed */
     bool has_sharded_optimizer;
     bool calls_nccl, is_gloo, has_model_parallelism;
@@ -172,14 +171,7 @@ bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step
 /** Keep a call of a Python function if it is the user's. @return whether there is memory */
 bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event);
 
-/** @return whether a collective has ranks of more than one replica */
-bool pcs_kineto_joins_replicas(const struct pcs_kineto *k, const struct pcs_kineto_collective *c);
-
-/** Count such a collective for the place that runs it. */
-void pcs_kineto_count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
-                           const struct pcs_kineto_step *step);
-
-/** Report the places that were counted in so many steps, unless another rank has done that. */
+/** Report the places that joined the replicas in so many steps, unless another rank has. */
 void pcs_kineto_report_sites(const struct pcs_kineto *k, size_t steps,
                              struct pcs_loop_collectives *loop);
 

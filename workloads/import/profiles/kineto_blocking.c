@@ -1,14 +1,112 @@
 /*
  * Collectives that computing waits for inside a step, such as an all-to-all: part of the own time,
- * but for the wait for ranks that come later.
+ * but for the wait for ranks that come later. Those that join the replicas are named by the user's
+ * function if the profile has stacks, and otherwise by their position in the step.
  */
 #include <math.h>
+#include <stdcountof.h>
 #include <stdlib.h>
+#include <string.h>
 
+#include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 #include "workloads/import/profiles/kineto.h"
 
+#define NAME_SIZE (PCS_JSON_TEXT_MAX + 64)
 /* Warn if more than this share of the times may be waiting that cannot be subtracted. */
 #define UNMATCHED_SHARE 0.05
+
+/* The profiler writes "train.py(41): step", and shortens the paths of installed packages. */
+static bool is_users_function(const char *name)
+{
+    static const char *const others[] = {"torch/", "<", "contextlib.py", "nn.Module"};
+
+    for (size_t i = 0; i < countof(others); i++)
+        if (pcs_starts_with(name, others[i]))
+            return false;
+    return strstr(name, "): ") && !strstr(name, "-packages/torch/");
+}
+
+bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event)
+{
+    if (!is_users_function(event->name))
+        return true;
+    const struct pcs_kineto_frame frame = {event->start_us, event->start_us + event->length_us,
+                                           event->thread,
+                                           pcs_dictionary_add_text(&k->functions, event->name)};
+    return PCS_KINETO_ADD(k, frames, frame);
+}
+
+static bool has_rank(const struct pcs_process_group *group, double rank)
+{
+    const double place = (rank - group->first) / group->stride;
+
+    return place >= 0 && place < group->size && place <= floor(place);
+}
+
+/* @return whether a collective has ranks of more than one replica */
+static bool joins_replicas(const struct pcs_kineto *k, const struct pcs_kineto_collective *c)
+{
+    const struct pcs_process_group *between = &k->between_replicas, *group = &c->group;
+    int shared = 0;
+
+    if (group->size == 1)
+        return false;
+    if (group->id == between->id)
+        return true;
+    if (!(group->stride > 0 && between->stride > 0))
+        return !k->has_model_parallelism || group->size > k->replica_ranks;
+    for (int i = 0; i < between->size && i < PCS_IMPORT_RANKS_MAX && shared < 2; i++)
+        shared += has_rank(group, between->first + i * between->stride);
+    return shared >= 2;
+}
+
+/* @return the innermost of the user's functions that the loop is in at this host time, or NULL */
+static const char *find_function(const struct pcs_kineto *k, double at)
+{
+    for (size_t i = PCS_KINETO_BELOW(k, frames, start, at); i-- > 0;)
+        if (k->frames[i].end >= at && k->frames[i].thread == k->loop_thread)
+            return pcs_dictionary_key(&k->functions, k->frames[i].function);
+    return NULL;
+}
+
+static const char *find_position(const struct pcs_kineto *k, const struct pcs_kineto_step *step,
+                                 double at)
+{
+    const size_t forwards = PCS_KINETO_BELOW(k, forwards, start, at);
+
+    if (pcs_kineto_is_in_backward(k, at))
+        return "in the backward pass";
+    if (forwards > 0 && at <= k->forwards[forwards - 1].end)
+        return "in DDP's forward pass";
+    return at < step[-1].end ? "after the backward pass" : "before the backward pass";
+}
+
+static void count_site(struct pcs_kineto *k, const struct pcs_kineto_collective *c,
+                       const struct pcs_kineto_step *step)
+{
+    const char *function = find_function(k, c->launch);
+    char name[NAME_SIZE];
+
+    snprintf(name, sizeof name, "%s %s%s%s", c->name, find_position(k, step, c->launch),
+             function ? ", from " : "", function ? function : "");
+    int known = k->site_names.n;
+    const int number = pcs_dictionary_add_text(&k->site_names, name);
+    if (number == known)
+        *PCS_PUSH(k->sites, known) = (struct pcs_kineto_site){1, step->number};
+    k->sites[number].steps += step->number > k->sites[number].last_step;
+    k->sites[number].last_step = step->number;
+}
+
+void pcs_kineto_report_sites(const struct pcs_kineto *k, size_t steps,
+                             struct pcs_loop_collectives *loop)
+{
+    if (loop->sites_n > 0)
+        return;
+    loop->counted_steps = (uint32_t)steps;
+    for (int i = 0; i < k->site_names.n; i++)
+        pcs_loop_add_site(loop, pcs_dictionary_key(&k->site_names, i), k->sites[i].steps);
+}
 
 /* @return the total length of the periods before @p at */
 static double sum_before(const struct pcs_kineto_busy *periods, size_t n, double at)
@@ -61,10 +159,10 @@ bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step
             import->has_pipeline = true;
             continue;
         }
-        item.joins_replicas = pcs_kineto_joins_replicas(k, c);
+        item.joins_replicas = joins_replicas(k, c);
         import->times[item.time].is_synchronized |= item.joins_replicas;
         if (item.joins_replicas)
-            pcs_kineto_count_site(k, c, step);
+            count_site(k, c, step);
         if (PCS_GROW(import->blocking, import->blocking_n) < 0)
             return false;
         import->blocking[import->blocking_n++] = item;

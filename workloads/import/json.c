@@ -82,43 +82,26 @@ enum pcs_json_token pcs_json_next(struct pcs_json *json)
     if (!is_there(json))
         return PCS_JSON_END;
     json->length = 0;
-    switch (*json->next) {
+    switch (*json->next++) {
     case '{':
-        json->next++;
         return PCS_JSON_OBJECT;
     case '}':
-        json->next++;
         return PCS_JSON_OBJECT_END;
     case '[':
-        json->next++;
         return PCS_JSON_ARRAY;
     case ']':
-        json->next++;
         return PCS_JSON_ARRAY_END;
     case '"':
-        json->next++;
         read_string(json);
         json->text[json->length] = '\0';
         return is_key(json) ? PCS_JSON_KEY : PCS_JSON_STRING;
     case '\0': /* strchr() finds it in every list */
-        json->next++;
         json->text[0] = '\0';
         return PCS_JSON_WORD;
     default:
+        json->next--;
         read_word(json);
         json->text[json->length] = '\0';
         return PCS_JSON_WORD;
-    }
-}
-
-void pcs_json_skip(struct pcs_json *json, enum pcs_json_token token)
-{
-    int depth = 0;
-
-    for (;;) {
-        depth += pcs_json_depth_change(token);
-        if (depth <= 0 || token == PCS_JSON_END)
-            return;
-        token = pcs_json_next(json);
     }
 }

@@ -48,7 +48,4 @@ static inline int pcs_json_depth_change(enum pcs_json_token token)
            (token == PCS_JSON_OBJECT_END || token == PCS_JSON_ARRAY_END);
 }
 
-/** Read over the rest of a value of which @p token was the beginning. */
-void pcs_json_skip(struct pcs_json *json, enum pcs_json_token token);
-
 #endif

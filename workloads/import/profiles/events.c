@@ -138,6 +138,15 @@ static void read_event(struct pcs_json *json, struct pcs_event *event)
     }
 }
 
+/* Read over the rest of an array. */
+static void skip_array(struct pcs_json *json)
+{
+    enum pcs_json_token token;
+
+    for (int depth = 1; depth > 0 && (token = pcs_json_next(json)) != PCS_JSON_END;)
+        depth += pcs_json_depth_change(token);
+}
+
 /* The rest of the array of events. @return whether @p take could go on */
 static bool read_events(struct pcs_json *json, pcs_event_function *take, void *context,
                         struct pcs_events_header *header)
@@ -173,7 +182,7 @@ bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
             if (!read_events(&json, take, context, header))
                 return false;
         } else if (token == PCS_JSON_ARRAY) {
-            pcs_json_skip(&json, token);
+            skip_array(&json);
         } else if (token == PCS_JSON_WORD && strcmp(key, "rank") == 0) {
             header->rank = strtoll(json.text, NULL, 10);
         } else if (token == PCS_JSON_WORD && strcmp(key, "world_size") == 0) {

@@ -9,21 +9,21 @@
 #include "sim/base/yaml/yaml.h"
 #include "workloads/import/import.h"
 
-void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys)
+struct pcs_launch_keys pcs_launch_keys_read(const char *recording)
 {
     [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
+    struct pcs_launch_keys keys = {};
     struct pcs_error ignored;
-
-    *keys = (struct pcs_launch_keys){.launch = ""};
     const struct pcs_node *root = pcs_document_read(
         &document, pcs_path("%s/" PCS_RECORDING_MANIFEST, recording).text, &ignored);
-    const bool has_keys = root && root->kind == PCS_NODE_MAPPING;
-    const struct pcs_node *launch = has_keys ? pcs_node_at(root, "launch") : NULL;
-    const struct pcs_node *run = has_keys ? pcs_node_at(root, "run") : NULL;
+    const struct pcs_node *launch = root ? pcs_node_at(root, "launch") : NULL;
+    const struct pcs_node *run = root ? pcs_node_at(root, "run") : NULL;
+
     if (launch && run && !pcs_node_is_null(launch)) {
-        snprintf(keys->launch, sizeof keys->launch, "%s", launch->text);
-        snprintf(keys->run, sizeof keys->run, "%s", run->text);
+        snprintf(keys.launch, sizeof keys.launch, "%s", launch->text);
+        snprintf(keys.run, sizeof keys.run, "%s", run->text);
     }
+    return keys;
 }
 
 struct pcs_file_path pcs_launch_parent(const char *recording)
@@ -37,9 +37,9 @@ struct pcs_file_path pcs_launch_parent(const char *recording)
 static int add_entry(void *context, const char *directory, const char *name)
 {
     struct pcs_launch_index *index = context;
-    struct pcs_launch_entry entry;
+    struct pcs_launch_entry entry = {
+        .keys = pcs_launch_keys_read(pcs_path("%s/%s", directory, name).text)};
 
-    pcs_launch_keys_read(pcs_path("%s/%s", directory, name).text, &entry.keys);
     snprintf(entry.name, sizeof entry.name, "%s", name);
     if (*entry.keys.launch)
         *PCS_PUSH(index->entries, index->entries_n) = entry;
@@ -69,9 +69,8 @@ static void read_directory(struct pcs_launch_index *index, const char *directory
 
 void pcs_launch_list(struct pcs_launch_index *index, const char *recording, struct pcs_words *names)
 {
-    struct pcs_launch_keys own;
+    const struct pcs_launch_keys own = pcs_launch_keys_read(recording);
 
-    pcs_launch_keys_read(recording, &own);
     if (*own.launch)
         read_directory(index, pcs_launch_parent(recording).text);
     if (pcs_dictionary_find(&index->listed, &own, sizeof own) < 0)
@@ -111,9 +110,8 @@ int pcs_launch_mark_read(struct pcs_launch_index *index, int loop)
 
 bool pcs_launch_is_joined(const struct pcs_launch_index *index, const char *recording)
 {
-    struct pcs_launch_keys keys;
+    const struct pcs_launch_keys keys = pcs_launch_keys_read(recording);
 
-    pcs_launch_keys_read(recording, &keys);
     return pcs_dictionary_find(&index->joined, &keys, sizeof keys) >= 0;
 }
 

@@ -29,7 +29,7 @@ struct pcs_launch_index {
     bool has_more_loops;          /**< the vector that was read last also stands for unread loops */
 };
 
-void pcs_launch_keys_read(const char *recording, struct pcs_launch_keys *keys);
+struct pcs_launch_keys pcs_launch_keys_read(const char *recording);
 
 /** @return the directory that holds a recording, also if that is named "." or through a link */
 struct pcs_file_path pcs_launch_parent(const char *recording);

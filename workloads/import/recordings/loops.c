@@ -246,9 +246,11 @@ static void place_companion(const struct division *d, int vector)
                          (double)missed > MISSED_SHARE * (double)MAX(own.n, d->steps.n);
 }
 
-static void divide(struct division *d, struct candidate *order)
+static void divide(struct division *d)
 {
     struct pcs_loops *loops = d->loops;
+    [[gnu::cleanup(pcs_free)]] struct candidate *order =
+        PCS_NEW(struct candidate, loops->vectors_n);
 
     for (int v = 0; v < loops->vectors_n; v++) {
         struct pcs_vector_use *use = &loops->vectors[v];
@@ -270,8 +272,6 @@ static void divide(struct division *d, struct candidate *order)
 
 int pcs_loops_find(struct pcs_loops *loops)
 {
-    [[gnu::cleanup(pcs_free)]] struct candidate *order =
-        PCS_NEW(struct candidate, loops->vectors_n);
     size_t calls = 1;
 
     loops->leaders = PCS_NEW(int, loops->vectors_n);
@@ -283,7 +283,7 @@ int pcs_loops_find(struct pcs_loops *loops)
     [[gnu::cleanup(pcs_free)]] int *owners = d.owners = PCS_TRY_NEW(int, calls);
     if (!steps || !owners)
         return -1;
-    divide(&d, order);
+    divide(&d);
     return 0;
 }
 

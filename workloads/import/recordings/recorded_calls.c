@@ -215,22 +215,6 @@ static int provide_grid(struct pcs_import *import, double **grid)
     return 0;
 }
 
-static int mark_steps(struct pcs_import *import, size_t first, size_t end, const struct step *steps)
-{
-    const double round_s = estimate_round_s(steps, end);
-
-    if (provide_grid(import, &import->synchronized) < 0 ||
-        provide_grid(import, &import->collective_s) < 0)
-        return -1;
-    for (size_t t = first; t < end; t++) {
-        for (int rank = 0; steps[t].follows_rest && rank < import->result->job_ranks; rank++) {
-            import->synchronized[cell_of(import, rank, t - first)] = 1;
-            import->collective_s[cell_of(import, rank, t - first)] += round_s;
-        }
-    }
-    return 0;
-}
-
 int pcs_rests_add(struct pcs_import *import, size_t first, size_t end)
 {
     [[gnu::cleanup(pcs_free)]] struct step *steps = PCS_TRY_NEW(struct step, end);
@@ -241,5 +225,15 @@ int pcs_rests_add(struct pcs_import *import, size_t first, size_t end)
     if (rests == 0)
         return 0;
     pcs_loop_add_site(&import->result->loop, "pcoll_rest()", rests);
-    return mark_steps(import, first, end, steps);
+    if (provide_grid(import, &import->synchronized) < 0 ||
+        provide_grid(import, &import->collective_s) < 0)
+        return -1;
+    const double round_s = estimate_round_s(steps, end);
+    for (size_t t = first; t < end; t++) {
+        for (int rank = 0; steps[t].follows_rest && rank < import->result->job_ranks; rank++) {
+            import->synchronized[cell_of(import, rank, t - first)] = 1;
+            import->collective_s[cell_of(import, rank, t - first)] += round_s;
+        }
+    }
+    return 0;
 }

@@ -52,12 +52,11 @@ static void add_parent(struct pcs_words *parents, const char *file)
 static void find_vectors(struct program *p, const struct pcs_recording_files *files)
 {
     const struct pcs_file_path directory = pcs_path_directory(files->manifests.items[0]);
-    struct pcs_launch_keys first, other;
+    const struct pcs_launch_keys first = pcs_launch_keys_read(directory.text);
 
-    pcs_launch_keys_read(directory.text, &first);
     for (int i = 1; i < files->manifests.items_n; i++) {
-        pcs_launch_keys_read(pcs_path_directory(files->manifests.items[i]).text, &other);
-        if (strcmp(first.launch, other.launch) != 0)
+        const struct pcs_file_path other = pcs_path_directory(files->manifests.items[i]);
+        if (strcmp(first.launch, pcs_launch_keys_read(other.text).launch) != 0)
             return;
     }
     pcs_launch_list(p->index, directory.text, &p->names);
@@ -123,8 +122,8 @@ static void choose_loop(struct program *p, const struct pcs_words *manifests)
     int named = PCS_LOOP_SHARED;
 
     for (int i = 0; i < manifests->items_n; i++) {
-        struct pcs_launch_keys keys;
-        pcs_launch_keys_read(pcs_path_directory(manifests->items[i]).text, &keys);
+        const struct pcs_launch_keys keys =
+            pcs_launch_keys_read(pcs_path_directory(manifests->items[i]).text);
         const int vector = pcs_dictionary_find(&p->index->listed, &keys, sizeof keys);
         const int loop = vector < 0 ? PCS_LOOP_SHARED : p->loops->vectors[vector].loop;
         if (loop != PCS_LOOP_SHARED && (named == PCS_LOOP_SHARED || loop < named))

@@ -105,12 +105,6 @@ static bool is_part(const char *path, int operands_n)
            (operands_n > 1 && strncmp(name, "compare.", strlen("compare.")) == 0);
 }
 
-/* A shell pattern also names the subdirectories of the recording. */
-static bool lies_in(const struct pcs_words *directories, const char *path)
-{
-    return has_directory(directories, pcs_path("%s/..", path).text);
-}
-
 bool pcs_recording_files_find(int operands_n, char *const *operands,
                               struct pcs_recording_files *files)
 {
@@ -132,8 +126,9 @@ bool pcs_recording_files_find(int operands_n, char *const *operands,
     /* Some of the ranks' files are read as ordinary logs. */
     is_recording &= named_ranks == 0 || named_ranks >= files->ranks.items_n;
     for (int i = 0; i < operands_n && is_recording; i++) {
+        /* A shell pattern also names the subdirectories of the recording. */
         if (!pcs_path_is_directory(operands[i]) || has_directory(&directories, operands[i]) ||
-            lies_in(&directories, operands[i]))
+            has_directory(&directories, pcs_path("%s/..", operands[i]).text))
             continue;
         const int before = count_files(files);
         pcs_words_add(&directories, "%s", operands[i]);

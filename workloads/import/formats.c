@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
-#include "workloads/import/console/console.h"
 #include "workloads/import/internal.h"
 
 #define HEAD_BYTES 16384

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "sim/base/text/compare.h"
-#include "workloads/import/internal.h"
 #include "workloads/import/json.h"
 #include "workloads/import/lists/lists.h"
 #include "workloads/import/names.h"

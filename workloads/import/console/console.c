@@ -3,13 +3,12 @@
  * such as "total time: 15 s", are left out. Lines with the same keys and different times form one
  * row, so a script may print each phase on a line of its own.
  */
-#include "workloads/import/console/console.h"
-
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/array.h"
 #include "workloads/import/console/lines.h"
+#include "workloads/import/internal.h"
 
 /* A key is expected in all lines if at least one line in so many has it. */
 #define KEY_SHARE 5

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "sim/base/csv/cell.h"
-#include "workloads/import/console/console.h"
 #include "workloads/import/console/labels.h"
+#include "workloads/import/internal.h"
 
 /* A file is a table if so many of its first lines are rows. */
 #define FIRST_LINES 12

@@ -58,6 +58,10 @@ struct pcs_lists {
     enum pcs_log_role *key_roles; /**< one for each of key_names */
 };
 
+/** Read JSON records as the rows of a sheet.
+ *  @param lists  gets the file's lists of numbers, unless the records are those of single steps */
+int pcs_records_read(struct pcs_sheet *sheet, FILE *in, struct pcs_lists *lists);
+
 /** @param text  of a key, a string or a word */
 void pcs_lists_add_token(struct pcs_lists *lists, enum pcs_json_token token, const char *text,
                          int line);

@@ -8,11 +8,12 @@
  * vary no more than independent ranks explain, because whole steps all vary with the slowest rank.
  */
 #include <math.h>
-#include <stdlib.h>
+#include <string.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/import.h"
 
 /* Ranks count as equal below this share of a step, or of the spread between steps. */
@@ -141,8 +142,7 @@ static void clip(struct sample *s)
 {
     for (size_t rank = 0; rank < s->ranks; rank++) {
         double *row = s->deviations + rank * s->steps;
-        for (size_t step = 0; step < s->steps; step++)
-            s->work[step] = row[step];
+        memcpy(s->work, row, s->steps * sizeof *row);
         const double center = gsl_stats_median(s->work, 1, s->steps);
         for (size_t step = 0; step < s->steps; step++)
             s->work[step] = fabs(row[step] - center);
@@ -190,19 +190,17 @@ bool pcs_trace_holds_waiting(const struct pcs_delay_table *table, bool *lacks_me
 
     if (table->ranks < 2)
         return true;
-    s.deviations = calloc((s.ranks + 4) * s.steps + s.ranks, sizeof *s.deviations);
-    *lacks_memory |= !s.deviations;
-    if (!s.deviations)
+    [[gnu::cleanup(pcs_free)]] double *memory = s.deviations =
+        PCS_TRY_NEW(double, (s.ranks + 4) * s.steps + s.ranks);
+    *lacks_memory |= !memory;
+    if (!memory)
         return false;
     s.medians = s.deviations + s.ranks * s.steps;
     s.spreads = s.medians + s.steps;
     s.work = s.spreads + s.steps;
     fill(&s, table);
     const double within = spread_within(&s);
-    const bool holds_waiting =
-        (within < EQUAL_OF_STEP && are_equal(table) && !are_independent(&s)) ||
-        within < EQUAL_OF_SPREAD * spread_between(&s) ||
-        (s.steps >= STEPS_MIN && differences_cancel(&s));
-    free(s.deviations);
-    return holds_waiting;
+    return (within < EQUAL_OF_STEP && are_equal(table) && !are_independent(&s)) ||
+           within < EQUAL_OF_SPREAD * spread_between(&s) ||
+           (s.steps >= STEPS_MIN && differences_cancel(&s));
 }

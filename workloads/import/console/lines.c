@@ -59,6 +59,15 @@ static bool read_line(struct reading *r)
     return n > 0 || !r->is_unterminated;
 }
 
+static bool has_role(const struct reading *r, enum pcs_log_role role)
+{
+    for (int i = 0; i < r->n; i++) {
+        if (label_of(r, i)->role == role)
+            return true;
+    }
+    return false;
+}
+
 /* Averages count only with a step, so that a log of averages gets the usual advice. */
 static bool has_time(const struct reading *r, bool has_step)
 {
@@ -101,12 +110,10 @@ static int close_record(struct reading *r)
         .first = lines->cells_n, .n = r->n, .line = r->number, .epoch = r->epochs};
     int shape[RECORD_VALUES_MAX] = {};
 
-    for (int i = 0; i < r->n; i++) {
-        const enum pcs_log_role role = label_of(r, i)->role;
-        record.has_step |= role == PCS_LOG_STEP;
-        record.has_rank |= role == PCS_LOG_RANK || role == PCS_LOG_LOCAL_RANK;
+    record.has_step = has_role(r, PCS_LOG_STEP);
+    record.has_rank = has_role(r, PCS_LOG_RANK) || has_role(r, PCS_LOG_LOCAL_RANK);
+    for (int i = 0; i < r->n; i++)
         shape[i] = r->values[i]->phrase.number;
-    }
     if (!has_time(r, record.has_step))
         return 0;
     if (r->line.reversed > 0 && record.has_step)
@@ -185,18 +192,9 @@ static int add_records(struct reading *r)
     return close_record(r);
 }
 
-static bool has_step(const struct reading *r)
-{
-    for (int i = 0; i < r->n; i++) {
-        if (label_of(r, i)->role == PCS_LOG_STEP)
-            return true;
-    }
-    return false;
-}
-
 static void note_epoch(struct reading *r)
 {
-    for (int i = 0; i < r->n && !has_step(r); i++) {
+    for (int i = 0; i < r->n && !has_role(r, PCS_LOG_STEP); i++) {
         if (label_of(r, i)->role == PCS_LOG_EPOCH && strcmp(r->values[i]->text, r->epoch) != 0) {
             strcpy(r->epoch, r->values[i]->text);
             r->epochs += r->epochs < INT_MAX;
@@ -247,7 +245,7 @@ static int read_lines(struct reading *r)
             return refuse_memory(r);
         r->n = 0;
         const int rc = r->line.is_validation ? 0 : add_records(r);
-        if (rc < 0 || (rc > 0 && has_step(r)))
+        if (rc < 0 || (rc > 0 && has_role(r, PCS_LOG_STEP)))
             return -1;
         note_epoch(r);
         if (r->is_unterminated)

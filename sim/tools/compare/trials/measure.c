@@ -1,11 +1,11 @@
 /*
- * What an answer takes from a simulation.
+ * Adds up the rows of a simulation as they come. Only the steps that are under way are held.
  */
-#include "sim/tools/compare/trials/measure.h"
-
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "sim/tools/compare/trials/variant.h"
 
 /* A step of one rank. */
 struct call {

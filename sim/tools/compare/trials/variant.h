@@ -5,9 +5,10 @@
 #ifndef PCS_COMPARE_VARIANT_H
 #define PCS_COMPARE_VARIANT_H
 
+#include "sim/run/rounds/rounds.h"
+#include "sim/run/simulate.h"
 #include "sim/tools/compare/job/job.h"
 #include "sim/tools/compare/steps/segments.h"
-#include "sim/tools/compare/trials/measure.h"
 
 /** A segment has about this many compute times, which bounds the memory of a run. */
 #define PCS_COMPARE_SEGMENT_TIMES (1U << 20)
@@ -39,6 +40,15 @@ struct pcs_trial_input {
     struct pcs_rounds_work work;
     struct pcs_delay_table times, pauses;
     uint32_t *barrier_steps;
+};
+
+/** Optional outputs of a simulation; zero-initialised, none is wanted. */
+struct pcs_compare_observer {
+    /** Is called for each rank and step, in the order of steps. A skipped step returns at 0. */
+    void (*step)(void *context, const struct pcs_timeline_step *step, int64_t taken_round);
+    void *context;
+    uint32_t steps;  /**< only steps below this number are reported */
+    double *counted; /**< [ranks]: is set to the share of each rank's steps that count */
 };
 
 /** @return whether a log gets the job's slow hosts and copies as ranks of its own. If that would
@@ -85,6 +95,12 @@ enum pcs_status pcs_trial_find_typical_steps(const struct pcs_trial *trial, uint
 enum pcs_status pcs_trial_calibrate(const struct pcs_trial *trial, uint32_t steps,
                                     struct pcs_rounds_calibration **calibration,
                                     struct pcs_error *error);
+
+/** Simulate once. Blocks. Message-level machines use only the scenario and the stop flag of @p run.
+ */
+enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_rounds_run run,
+                                    const struct pcs_compare_observer *observer,
+                                    struct pcs_answer_sample *sample, struct pcs_error *error);
 
 enum pcs_status pcs_trial_run_segment(const struct pcs_trial *trial,
                                       const struct pcs_segment *segment,

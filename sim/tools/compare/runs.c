@@ -19,10 +19,8 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
     tasks.samples = c->seeds + c->resamples + pcs_compare_count_alternatives(c);
     for (size_t i = 0; !c->monitor.run && i < tasks.n; i++)
         tasks.work(tasks.context, i, NULL);
-    if (c->monitor.run && !c->monitor.run(c->monitor.context, &tasks)) {
-        pcs_error_set(error, "interrupted; no result");
-        return PCS_FAILED;
-    }
+    if (c->monitor.run && !c->monitor.run(c->monitor.context, &tasks))
+        return PCS_FAIL(error, "interrupted; no result");
     for (size_t i = 0; i < tasks.n; i++) {
         if (c->plans[i].status != PCS_OK) {
             pcs_error_set(error, "%s: %s", c->job.rules[i].name, c->plans[i].error.text);
@@ -242,7 +240,7 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
     trial.rule = &rule;
     trial.gpus = &gpus;
     if (status == PCS_OK && c->slow.n > 0 && pcs_compare_repair(c, &quiet.log) < 0)
-        return pcs_compare_out_of_memory(error);
+        return PCS_FAIL(error, "out of memory");
     return status == PCS_OK ? run_bounds(c, trial, &quiet.log, number, error) : status;
 }
 
@@ -315,11 +313,11 @@ static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_va
     /* A gain divides by the baseline's share of work that counts, which has a rounding error. */
     if (pcs_compare_samples(c, 0)[number].never < 1 - 1e-9)
         return PCS_OK;
-    pcs_error_set(error,
-                  "%s: no gain exists, because workload.compute_limit drops all work; expected a "
-                  "limit within which some work ends",
-                  c->job.request->name);
-    return PCS_BAD_INPUT;
+    return PCS_REFUSE(
+        error,
+        "%s: no gain exists, because workload.compute_limit drops all work; expected a "
+        "limit within which some work ends",
+        c->job.request->name);
 }
 
 static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
@@ -342,7 +340,7 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
         ((is_seed && pcs_compare_add_to_profile(c, &variant.log) < 0) ||
          (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
-        return pcs_compare_out_of_memory(error);
+        return PCS_FAIL(error, "out of memory");
     return status == PCS_OK ? run_variant(c, &variant, number, error) : status;
 }
 

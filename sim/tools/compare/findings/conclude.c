@@ -206,12 +206,12 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     pcs_answer_choose(answer, &c->slow, slow_counted(c));
     pcs_compare_add_checks(c);
     if (pcs_compare_add_caveats(c) < 0)
-        return pcs_compare_out_of_memory(error);
+        return PCS_FAIL(error, "out of memory");
     pcs_compare_explain(c);
     pcs_compare_explain_network(c);
     pcs_compare_explain_delivery(c);
     if (pcs_compare_explain_scenario(c) < 0)
-        return pcs_compare_out_of_memory(error);
+        return PCS_FAIL(error, "out of memory");
     answer->assumptions = c->assumptions.items;
     answer->assumptions_n = c->assumptions.items_n;
     answer->warnings = c->warnings.items;

@@ -190,7 +190,5 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
     free(g.open);
     if (machine != PCS_ON_ROUNDS)
         *sample = mean_of(&g, recorder.figures.compute_dropped);
-    if (g.lacks_memory)
-        pcs_error_set(error, "out of memory");
-    return g.lacks_memory ? PCS_FAILED : status;
+    return g.lacks_memory ? PCS_FAIL(error, "out of memory") : status;
 }

@@ -115,10 +115,4 @@ enum pcs_status pcs_trial_run_segment(const struct pcs_trial *trial,
 enum pcs_status pcs_trial_run(const struct pcs_trial *trial, uint32_t steps, double *counted,
                               struct pcs_answer_sample *sample, struct pcs_error *error);
 
-static inline enum pcs_status pcs_compare_out_of_memory(struct pcs_error *error)
-{
-    pcs_error_set(error, "out of memory");
-    return PCS_FAILED;
-}
-
 #endif

@@ -96,14 +96,3 @@ int pcs_answer_advise(const struct pcs_answer *answer)
     const double needed = PCS_ANSWER_GAIN_PART * fmin(lossless, gain_of(answer, rule));
     return gain >= fmin(needed, REPAIR_GAIN_DECISIVE) ? repair : rule;
 }
-
-bool pcs_answer_misses_check(const struct pcs_answer *answer, const struct pcs_answer_check *check)
-{
-    const double all_s = answer->rules[0].step_s.mean, point = 0.01;
-    const struct pcs_estimate *gain = &answer->rules[check->rule].more_steps;
-    /* The run has a prediction of its own, around which the interval of its rule is laid. */
-    const double miss = all_s / check->step_s - all_s / check->predicted.step_s;
-
-    return check->rule > 0 && !check->void_cause &&
-           (miss < gain->low - gain->mean - point || miss > gain->high - gain->mean + point);
-}

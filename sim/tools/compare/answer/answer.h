@@ -15,6 +15,7 @@
 #include "analysis/html/timelines.h"
 #include "analysis/time_text.h"
 #include "sim/base/text/growing_string.h"
+#include "sim/base/text/words.h"
 #include "sim/tools/compare/answer/causes.h"
 #include "sim/tools/compare/culprits/slow_ranks.h"
 
@@ -94,17 +95,10 @@ struct pcs_answer_check {
     int rule;         /**< the row of its rule */
     double step_s, on_time;
     struct pcs_answer_prediction predicted;
-    struct pcs_string other_loop; /**< sentences on how its loop differs from the measured one */
-    struct pcs_string other_work; /**< the same for its own times */
-    const char *void_cause;       /**< a clause that says why its gain is void, or NULL */
+    struct pcs_words differences; /**< on how its loop and its work differ from the measured ones */
+    bool is_void;                 /**< its gain means nothing */
+    struct pcs_string doubt; /**< a sentence on a gain that is void or not as predicted; or "" */
 };
-
-/** The format of the sentence on a void gain, for the name of the run and the cause. */
-#define PCS_ANSWER_VOID_GAIN "Cannot tell what the rule of %s gains, because %s."
-/** Likewise for a run of which pcs_answer_misses_check() holds. */
-#define PCS_ANSWER_MISSED_GAIN                                                                     \
-    "The real gain of %s lies outside the 95 %% interval, which covers neither the error of the "  \
-    "model nor the noise of the real run."
 
 /** It owns its strings, and borrows everything else that it points to. */
 struct pcs_answer {
@@ -187,9 +181,6 @@ static inline bool pcs_answer_lists_row(const struct pcs_answer *answer, int i)
 {
     return answer->rules[i].plain == 0 || i == answer->chosen;
 }
-
-/** @return whether a real run's gain lies over a point outside the interval of its prediction */
-bool pcs_answer_misses_check(const struct pcs_answer *answer, const struct pcs_answer_check *check);
 
 /** @return the first row with @p role, or -1 */
 int pcs_answer_find_row(const struct pcs_answer *answer, enum pcs_answer_role role);

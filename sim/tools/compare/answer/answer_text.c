@@ -175,25 +175,15 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
 
     for (int i = 0; i < answer->checks_n; i++) {
         const struct pcs_answer_check *check = &answer->checks[i];
-        if (check->other_loop.length > 0)
-            print_wrapped("Note: ", pcs_string_text(&check->other_loop), out);
-        if (check->other_work.length > 0)
-            print_wrapped("Note: ", pcs_string_text(&check->other_work), out);
-        if (check->rule == 0)
-            continue;
-        if (check->void_cause)
-            pcs_string_set(&text, PCS_ANSWER_VOID_GAIN, check->name, check->void_cause);
-        else
-            pcs_string_set(
-                &text,
-                "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
-                check->name, 100 * (all_s / check->step_s - 1),
-                100 * (all_s / check->predicted.step_s - 1));
-        print_wrapped("", pcs_string_text(&text), out);
-        if (pcs_answer_misses_check(answer, check)) {
-            pcs_string_set(&text, PCS_ANSWER_MISSED_GAIN, check->name);
-            print_wrapped("Note: ", pcs_string_text(&text), out);
-        }
+        for (int k = 0; k < check->differences.items_n; k++)
+            print_wrapped("Note: ", check->differences.items[k], out);
+        pcs_string_set(
+            &text, "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
+            check->name, 100 * (all_s / check->step_s - 1),
+            100 * (all_s / check->predicted.step_s - 1));
+        if (check->rule > 0 && !check->is_void)
+            print_wrapped("", pcs_string_text(&text), out);
+        print_wrapped(check->is_void ? "" : "Note: ", pcs_string_text(&check->doubt), out);
     }
     pcs_string_fini(&text);
 }

@@ -308,7 +308,7 @@ void pcs_answer_fini(struct pcs_answer *answer)
     pcs_string_fini(&answer->slowest);
     pcs_string_fini(&answer->slowest_why);
     for (int i = 0; i < answer->checks_n; i++) {
-        pcs_string_fini(&answer->checks[i].other_loop);
-        pcs_string_fini(&answer->checks[i].other_work);
+        pcs_words_fini(&answer->checks[i].differences);
+        pcs_string_fini(&answer->checks[i].doubt);
     }
 }

@@ -56,19 +56,6 @@ static void put_rules(const struct pcs_answer *answer, FILE *out)
     pcs_page_element(out, "p class=\"note\"", "%s", how_chosen);
 }
 
-static void put_differences(const struct pcs_answer *answer, const struct pcs_answer_check *check,
-                            FILE *out)
-{
-    if (check->other_loop.length > 0)
-        pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_loop));
-    if (check->other_work.length > 0)
-        pcs_page_element(out, "p", "%s", pcs_string_text(&check->other_work));
-    if (check->void_cause && check->rule > 0)
-        pcs_page_element(out, "p", PCS_ANSWER_VOID_GAIN, check->name, check->void_cause);
-    if (pcs_answer_misses_check(answer, check))
-        pcs_page_element(out, "p", PCS_ANSWER_MISSED_GAIN, check->name);
-}
-
 static void put_checks(const struct pcs_answer *answer, FILE *out)
 {
     static const char *const columns[] = {"Real step", "Predicted step",
@@ -104,8 +91,13 @@ static void put_checks(const struct pcs_answer *answer, FILE *out)
         pcs_page_element(out, PCS_NUMBER, "%.0f %%", 100 * check->predicted.on_time);
     }
     fputs("</table></div>\n", out);
-    for (int i = 0; i < answer->checks_n; i++)
-        put_differences(answer, &answer->checks[i], out);
+    for (int i = 0; i < answer->checks_n; i++) {
+        const struct pcs_answer_check *check = &answer->checks[i];
+        for (int k = 0; k < check->differences.items_n; k++)
+            pcs_page_element(out, "p", "%s", check->differences.items[k]);
+        if (check->doubt.length > 0)
+            pcs_page_element(out, "p", "%s", pcs_string_text(&check->doubt));
+    }
 }
 
 /* ---- where the time goes ------------------------------------------------------------------ */

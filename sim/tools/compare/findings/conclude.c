@@ -171,7 +171,7 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
     *answer = (struct pcs_answer){.ranks = c->job.replicas,
                                   .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
                                   .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
-                                  .has_c_code = pcs_compare_is_mpi(c->job.request),
+                                  .has_c_code = c->job.import->is_mpi,
                                   .suspects_stages = c->suspects_stages,
                                   .assumes_gradient = c->job.assumes_gradient,
                                   .lacks_compute = *pcs_compare_missing_compute(c->job.request),

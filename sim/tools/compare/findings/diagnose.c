@@ -64,14 +64,12 @@ static int repair_first(struct pcs_comparison *c)
  */
 static int find_stages(struct pcs_comparison *c, const double *repaired_s)
 {
-    const struct pcs_import_result *measured = c->job.request->measured;
     const struct pcs_stages *stages = &c->stages;
     const size_t steady = pcs_slow_ranks_count_steady(&c->slow);
 
     /* A layout settles the question, and a recording has its own. */
     if (!pcs_compare_is_measured(&c->job) || c->job.request->layout ||
-        c->job.rules[0].scenario.replica_gpus > 1 ||
-        (measured && measured->source == PCS_SOURCE_RECORDING))
+        c->job.rules[0].scenario.replica_gpus > 1 || c->job.import->source == PCS_SOURCE_RECORDING)
         return 0;
     if (c->job.slowdowns) /* A slow host is no stage, so only the log itself can show any. */
         return pcs_stages_find(c->job.measured.work_s, pcs_compare_own_replicas(&c->job),

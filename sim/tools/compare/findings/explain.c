@@ -17,7 +17,6 @@
 static void warn_of_input(struct pcs_comparison *c)
 {
     const struct pcs_compare_request *request = c->job.request;
-    const struct pcs_import_result *measured = request->measured;
     const char *gradient = request->gradient;
 
     if (c->job.assumes_micro_batches)
@@ -44,11 +43,9 @@ static void warn_of_input(struct pcs_comparison *c)
     pcs_benchmark_links_warn(&c->job.links, request->benchmark, &c->job.rules[0].scenario,
                              &c->warnings);
     pcs_words_add_lines(&c->warnings, c->job.source.data_notes);
-    if (!measured)
-        return;
-    for (char **warning = measured->warnings; warning && *warning; warning++)
+    for (char **warning = c->job.import->warnings; warning && *warning; warning++)
         pcs_words_add(&c->warnings, "%s", *warning);
-    if (measured->is_mpi)
+    if (c->job.import->is_mpi)
         pcs_words_add(
             &c->warnings,
             "compare cannot see other MPI calls. One that waits in the loop can hide stragglers or "
@@ -58,7 +55,7 @@ static void warn_of_input(struct pcs_comparison *c)
 static double mean_of_member(const struct pcs_compare_job *job, int replica, int member)
 {
     const size_t rank = (size_t)pcs_job_layout_rank(&job->layout, replica, member);
-    const double *waits_s = job->request->measured->replica_waits_s;
+    const double *waits_s = job->import->replica_waits_s;
 
     return pcs_step_load_of(&job->measured.work_s[rank * job->measured.steps], job->measured.steps)
                .mean_s -
@@ -70,7 +67,7 @@ static void name_slow_member(struct pcs_comparison *c)
 {
     const struct pcs_compare_job *job = &c->job;
     const struct pcs_slow_ranks *slow = &c->slow;
-    char **names = job->request->measured ? job->request->measured->names : NULL;
+    char **names = job->import->names;
     int worst = 0;
     double most = 0;
 
@@ -179,8 +176,7 @@ static void explain_communication(struct pcs_comparison *c)
 void pcs_compare_explain(struct pcs_comparison *c)
 {
     warn_of_input(c);
-    if (pcs_compare_is_measured(&c->job))
-        name_slow_member(c);
+    name_slow_member(c);
     for (int i = 0; i < c->job.merged_rules.items_n; i++)
         pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
@@ -191,7 +187,7 @@ void pcs_compare_explain(struct pcs_comparison *c)
         pcs_words_add(&c->assumptions,
                       "The loop's collectives: are barriers between the measured steps in which "
                       "they ran. They hold ranks back, but do not make late gradients fresh.");
-    const bool is_mpi = pcs_compare_is_mpi(c->job.request);
+    const bool is_mpi = c->job.import->is_mpi;
     if (is_mpi)
         pcs_words_add(&c->assumptions, "Own times: include any waiting in other MPI calls, which "
                                        "no rule removes. The loop is assumed to have none.");

@@ -16,13 +16,13 @@
 
 bool pcs_compare_needs_nccl(const struct pcs_comparison *c)
 {
-    const struct pcs_import_result *measured = c->job.request->measured;
+    const struct pcs_import_result *measured = c->job.import;
     const double allreduce_s = isnan(c->job.allreduce_s) ? 0 : c->job.allreduce_s;
     const bool is_fitted = pcs_recorded_network_is_fitted(&c->network);
 
-    if (measured && (measured->is_mpi || (is_fitted && measured->uses_gloo)))
+    if (measured->is_mpi || (is_fitted && measured->uses_gloo))
         return false;
-    if (measured && measured->is_on_cpu && c->network.source != PCS_NETWORK_OUTGROWN)
+    if (measured->is_on_cpu && c->network.source != PCS_NETWORK_OUTGROWN)
         return false;
     return pcs_compare_gloo_s(pcs_compare_rank_bytes(&c->job)) - allreduce_s >
            GLOO_SHARE_MAX * c->job.mean_step_s;
@@ -74,8 +74,7 @@ static void explain_displaced_rule(struct pcs_comparison *c)
 
 static void explain_trainer(struct pcs_comparison *c)
 {
-    const struct pcs_import_result *measured = c->job.request->measured;
-    const double share = measured ? measured->loop.removed_s / c->answer.rules[0].step_s.mean : 0;
+    const double share = c->job.import->loop.removed_s / c->answer.rules[0].step_s.mean;
 
     if (share >= REMOVED_SHARE_MIN)
         pcs_words_add(&c->remarks,

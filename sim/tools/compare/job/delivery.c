@@ -9,16 +9,6 @@
 /* Besides its queue, a rank holds late gradients and spare buffers. */
 #define WORKING_COPIES 3
 
-static bool has_trainer(const struct pcs_compare_job *job)
-{
-    return job->request->measured && job->request->measured->has_trainer;
-}
-
-static bool has_subgroups(const struct pcs_compare_job *job)
-{
-    return job->request->measured && job->request->measured->has_subgroups;
-}
-
 /* @return the ranks among which pcoll_torch finds the gradient of a replica divided */
 static int count_shards(const struct pcs_compare_job *job)
 {
@@ -29,13 +19,13 @@ static int count_shards(const struct pcs_compare_job *job)
  * cannot run the algorithm of a table. */
 static bool suits_attach(const struct pcs_compare_job *job, const struct pcs_scenario *s)
 {
-    return s->replica_gpus <= count_shards(job) && !has_subgroups(job) &&
+    return s->replica_gpus <= count_shards(job) && !job->import->has_subgroups &&
            !s->collective.schedule_file;
 }
 
 bool pcs_compare_needs_attach(const struct pcs_compare_job *job)
 {
-    return has_trainer(job) || pcs_compare_is_recorded_hsdp(job);
+    return job->import->has_trainer || pcs_compare_is_recorded_hsdp(job);
 }
 
 static bool needs_averager(const struct pcs_collective_spec *c)
@@ -50,7 +40,7 @@ static bool parse(const struct pcs_compare_job *job, int number, struct pcs_rule
 
     if (!suits_attach(job, &rule->scenario))
         return false;
-    return pcs_compare_is_mpi(job->request)
+    return job->import->is_mpi
                ? pcs_rule_parse_for_library(rule->name, rule->scenario.ranks, parsed, why) == 0
                : pcs_rule_parse(rule->name, rule->scenario.ranks, parsed, why) == 0;
 }
@@ -103,14 +93,13 @@ double pcs_compare_memory_bytes(const struct pcs_compare_job *job, uint32_t lag)
 static void put_attach(const struct pcs_compare_job *job, const char *name, bool needs_nccl,
                        struct pcs_string *out)
 {
-    const struct pcs_import_result *measured = job->request->measured;
     const bool adds_holding = pcs_compare_lacks_overlap(job) && !strstr(name, " overlap=");
-    const char *backend = needs_nccl                        ? ", backend=\"nccl\""
-                          : measured && measured->uses_nccl ? ", backend=\"gloo\""
-                                                            : "";
+    const char *backend = needs_nccl               ? ", backend=\"nccl\""
+                          : job->import->uses_nccl ? ", backend=\"gloo\""
+                                                   : "";
 
     pcs_string_add(out, "pcoll_torch.attach(%s, \"%s%s\"%s)",
-                   has_trainer(job) ? "trainer" : "model", name,
+                   job->import->has_trainer ? "trainer" : "model", name,
                    adds_holding ? " overlap=false" : "", backend);
 }
 
@@ -155,12 +144,12 @@ void pcs_compare_write_code(const struct pcs_compare_job *job, int rule, bool ne
 
     /* The code for PyTorch's averagers replaces the optimizer of a plain loop over DDP. */
     if (averages && suits_attach(job, s) && !pcs_compare_needs_attach(job) &&
-        !pcs_compare_is_mpi(job->request)) {
+        !job->import->is_mpi) {
         put_weight_averaging(s, &code);
     } else if (!averages && parse(job, rule, &parsed)) {
         struct pcoll_core_settings core;
         (void)pcs_rule_to_core(&parsed, s->ranks, &core);
-        if (pcs_compare_is_mpi(job->request))
+        if (job->import->is_mpi)
             pcs_string_add(&code, "struct pcoll_options options = {.rule = \"%s\"};",
                            job->rules[rule].name);
         else
@@ -179,11 +168,11 @@ const char *pcs_compare_name_runner(const struct pcs_compare_job *job, int rule)
                                 pcs_round_steps(c) == 1 && !c->schedule_file &&
                                 s->compute_limit_s == 0 && s->sparse.partial == PCS_SPARSITY_NONE;
 
-    if (pcs_compare_is_mpi(job->request))
+    if (job->import->is_mpi)
         return suits_libpcoll ? "options.rule cannot spell this rule; set the other members of "
                                 "struct pcoll_options instead."
                               : "libpcoll does not run this rule; pcollsim only simulates it.";
-    if (has_subgroups(job))
+    if (job->import->has_subgroups)
         return "There is no line to add: pcoll_torch refuses DDP on a subgroup and "
                "tensor parallelism, so this job cannot get the gain with it.";
     if (needs_averager(c) && pcs_compare_needs_attach(job))

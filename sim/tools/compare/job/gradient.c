@@ -65,7 +65,7 @@ static void set_layers(struct pcs_compare_job *job, const char *name)
    The result is NAN if no size was measured. */
 static double measured_bytes(const struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
+    const struct pcs_import_result *measured = job->import;
     const double parts = job->layout.sizes[PCS_AXIS_TP] * job->layout.sizes[PCS_AXIS_PP];
 
     if (measured->gradient_bytes > 0)
@@ -78,7 +78,7 @@ static double measured_bytes(const struct pcs_compare_job *job)
 int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const char *text = job->request->gradient;
-    double bytes = job->request->measured ? measured_bytes(job) : (double)NAN;
+    double bytes = measured_bytes(job);
 
     job->assumes_gradient = isnan(bytes) && !text && !job->request->path;
     if (job->assumes_gradient)
@@ -122,11 +122,11 @@ static int find_mean_step(const struct pcs_compare_job *job, double *mean_s,
 static double find_backward_share(const struct pcs_compare_job *job)
 {
     const struct pcs_scenario *sync = &job->sync;
-    const struct pcs_import_result *measured = job->request->measured;
+    const struct pcs_import_result *measured = job->import;
     const int passes = job->layout.micro_batches + job->layout.sizes[PCS_AXIS_PP] - 1;
 
-    if (measured && (measured->source == PCS_SOURCE_RECORDING ? job->layers != NULL
-                                                              : measured->backward_share > 0))
+    if (measured->source == PCS_SOURCE_RECORDING ? job->layers != NULL
+                                                 : measured->backward_share > 0)
         return measured->backward_share;
     return (sync->collective.overlap ? sync->backward_share : BACKWARD_SHARE) / passes;
 }
@@ -138,7 +138,7 @@ double pcs_compare_gloo_s(double bytes)
 
 bool pcs_compare_outgrows_recording(const struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
+    const struct pcs_import_result *measured = job->import;
 
     return measured->source == PCS_SOURCE_RECORDING && job->request->gradient &&
            (double)job->gradient_bytes / job->sync.replica_gpus >
@@ -164,7 +164,7 @@ static int refuse_zeros(const struct pcs_compare_request *request, struct pcs_er
 int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
-    const struct pcs_layers *layers = request->measured ? request->measured->layers : NULL;
+    const struct pcs_layers *layers = job->import->layers;
 
     if (request->no_overlap && request->buckets > 1)
         return pcs_error_set(error, "--no-overlap sends the gradient whole; expected no --buckets");

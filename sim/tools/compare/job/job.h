@@ -92,6 +92,7 @@ struct pcs_rule_settings {
 
 struct pcs_compare_job {
     const struct pcs_compare_request *request;
+    const struct pcs_import_result *import; /**< the request's `measured`, or all zeros */
     struct pcs_job_layout layout;
     bool assumes_micro_batches;
     bool lacks_layout;          /**< a recorded job has larger replicas, but unknown ones */
@@ -157,12 +158,6 @@ static inline bool pcs_compare_has_barriers(const struct pcs_compare_job *job)
     return job->measured.barriers && !job->no_rule;
 }
 
-/** @return whether the job is an MPI program that libpcoll has recorded */
-static inline bool pcs_compare_is_mpi(const struct pcs_compare_request *request)
-{
-    return request->measured && request->measured->is_mpi;
-}
-
 /** @return sentences with the cure if SMPI has simulated no compute time, and otherwise "" */
 static inline const char *pcs_compare_missing_compute(const struct pcs_compare_request *request)
 {
@@ -174,16 +169,15 @@ static inline const char *pcs_compare_missing_compute(const struct pcs_compare_r
 /** @return the preset that is assumed if the user names no platform */
 static inline const char *pcs_compare_default_platform(const struct pcs_compare_request *request)
 {
-    return pcs_compare_is_mpi(request) ? PCS_COMPARE_MPI_PLATFORM : PCS_COMPARE_PLATFORM;
+    return request->measured && request->measured->is_mpi ? PCS_COMPARE_MPI_PLATFORM
+                                                          : PCS_COMPARE_PLATFORM;
 }
 
 /** @return whether the job was recorded under FSDP2 with hybrid sharding */
 static inline bool pcs_compare_is_recorded_hsdp(const struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
-
-    return measured && measured->source == PCS_SOURCE_RECORDING &&
-           measured->sharding == PCS_SHARDING_HYBRID;
+    return job->import->source == PCS_SOURCE_RECORDING &&
+           job->import->sharding == PCS_SHARDING_HYBRID;
 }
 
 static inline bool pcs_compare_overlaps(const struct pcs_scenario *rule)
@@ -207,9 +201,6 @@ int pcs_compare_add_configuration(struct pcs_compare_job *job, int plain,
 
 /** Add waiting for all with half the bytes. @return its number, or -1 with @p error */
 int pcs_compare_add_halved(struct pcs_compare_job *job, struct pcs_error *error);
-
-/** @return whether the files tell the real step time of the very job that is simulated */
-bool pcs_compare_is_as_measured(const struct pcs_compare_job *job);
 
 /** @return what the answer calls the cluster */
 const char *pcs_compare_platform_name(const struct pcs_compare_request *request);

@@ -12,9 +12,7 @@ static void charge(struct pcs_answer_sample *sample, double seconds)
 
 double pcs_loop_cost_s(const struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
-
-    return measured ? measured->loop.kept_s + measured->loop.removed_s : 0;
+    return job->import->loop.kept_s + job->import->loop.removed_s;
 }
 
 void pcs_loop_charge_waiting(const struct pcs_compare_job *job, struct pcs_answer_sample *sample)
@@ -30,16 +28,12 @@ static void expose_rounds(const struct pcs_compare_job *job,
     const double round_s = waiting->communication_s - pcs_loop_cost_s(job);
     const double saved_s = waiting->step_s - pcs_loop_cost_s(job) - sample->step_s;
 
-    charge(sample, fmax(fmin(job->request->measured->loop.exposing_share * round_s, saved_s), 0));
+    charge(sample, fmax(fmin(job->import->loop.exposing_share * round_s, saved_s), 0));
 }
 
 void pcs_loop_charge_rule(const struct pcs_compare_job *job, int rule,
                           const struct pcs_answer_sample *waiting, struct pcs_answer_sample *sample)
 {
-    const struct pcs_import_result *measured = job->request->measured;
-
-    if (!measured)
-        return;
     if (job->rules[rule].is_halved) {
         pcs_loop_charge_waiting(job, sample);
         return;
@@ -48,7 +42,7 @@ void pcs_loop_charge_rule(const struct pcs_compare_job *job, int rule,
         !pcs_kind_waits_for_all(job->rules[rule].scenario.collective.kind))
         expose_rounds(job, waiting, sample);
     if (!job->request->removes_collectives)
-        charge(sample, measured->loop.kept_s);
+        charge(sample, job->import->loop.kept_s);
     if (!pcs_compare_is_attachable(job, rule))
-        charge(sample, measured->loop.removed_s);
+        charge(sample, job->import->loop.removed_s);
 }

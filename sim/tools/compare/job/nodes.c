@@ -8,9 +8,9 @@
 
 int pcs_compare_recorded_node(const struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
+    const struct pcs_import_result *measured = job->import;
 
-    if (!measured || measured->hosts == 0 || measured->table->ranks != measured->job_ranks ||
+    if (measured->hosts == 0 || measured->table->ranks != measured->job_ranks ||
         measured->job_ranks % measured->hosts != 0)
         return 0;
     return MAX(measured->job_ranks / measured->hosts / pcs_job_layout_members(&job->layout), 1);
@@ -34,7 +34,7 @@ static bool leaves_nodes_open(const struct pcs_compare_job *job)
 /* Under SMPI, a recording states its costs. If they were timed, one rank ran at a time. */
 static void keep_recorded_costs(struct pcs_compare_job *job)
 {
-    const struct pcs_recorded_program *program = &job->request->measured->program;
+    const struct pcs_recorded_program *program = &job->import->program;
 
     for (enum pcs_host_cost cost = 0; cost < PCS_HOST_SCAN; cost++) {
         double ps = cost == PCS_HOST_REDUCE ? program->sum_ps_per_byte : program->copy_ps_per_byte;
@@ -47,11 +47,11 @@ static void keep_recorded_costs(struct pcs_compare_job *job)
 
 int pcs_compare_keep_recorded_hosts(struct pcs_compare_job *job, struct pcs_error *error)
 {
-    const struct pcs_import_result *measured = job->request->measured;
+    const struct pcs_import_result *measured = job->import;
     const struct pcs_platform_spec *platform = &job->sync.platform;
     const bool has_gpus = platform->model == PCS_PLATFORM_GPUS;
 
-    if (!measured || measured->hosts == 0)
+    if (measured->hosts == 0)
         return 0;
     /* With --layout, a recorded rank may stand for several GPUs. */
     const int host = howmany(measured->job_ranks, measured->hosts) * job->sync.replica_gpus /

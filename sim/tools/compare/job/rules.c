@@ -333,7 +333,7 @@ static int add_default_rules(struct pcs_compare_job *job, struct pcs_error *erro
 
     if (add_rules(job, cautious, error) < 0 || add_rules(job, bolder_rules, error) < 0)
         return -1;
-    return pcs_compare_needs_attach(job) || pcs_compare_is_mpi(job->request)
+    return pcs_compare_needs_attach(job) || job->import->is_mpi
                ? 0
                : add_rules(job, rules_of_plain_loops, error);
 }

@@ -55,7 +55,7 @@ static void take_profiled_layout(struct pcs_job_layout *layout,
 /* The ranks of plain FSDP stay apart, so that a slow one is found. @return NULL if none applies */
 static const char *find_recorded_layout(const struct pcs_import_result *measured)
 {
-    return measured && *measured->layout && measured->sharding != PCS_SHARDING_FULL &&
+    return *measured->layout && measured->sharding != PCS_SHARDING_FULL &&
                    measured->table->ranks == measured->job_ranks
                ? measured->layout
                : NULL;
@@ -64,11 +64,10 @@ static const char *find_recorded_layout(const struct pcs_import_result *measured
 static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
-    const char *text = request->layout ? request->layout : find_recorded_layout(request->measured);
+    const char *text = request->layout ? request->layout : find_recorded_layout(job->import);
     struct pcs_job_layout *layout = &job->layout;
 
-    job->lacks_layout = !text && request->measured &&
-                        (request->measured->has_subgroups || pcs_compare_is_recorded_hsdp(job));
+    job->lacks_layout = !text && (job->import->has_subgroups || pcs_compare_is_recorded_hsdp(job));
     *layout = pcs_job_layout_flat(logged_ranks);
     if (request->measured)
         take_profiled_layout(layout, request->measured);
@@ -87,9 +86,9 @@ static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs
 /* @return why the measured job can only wait for all, or NULL */
 static const char *find_obstacle(const struct pcs_import_result *measured)
 {
-    if (measured && measured->sharding == PCS_SHARDING_FULL)
+    if (measured->sharding == PCS_SHARDING_FULL)
         return measured->source == PCS_SOURCE_RECORDING ? sharded_by_fsdp : sharded;
-    return measured && measured->has_sharded_optimizer ? sharded_optimizer : NULL;
+    return measured->has_sharded_optimizer ? sharded_optimizer : NULL;
 }
 
 /* @param ranks  of the job, in the unit of the log; 0: as many as the layout has */
@@ -105,7 +104,7 @@ static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_err
     job->replicas = ranks > 0 ? ranks / members : layout->sizes[PCS_AXIS_DP];
     if (!pcs_compare_is_measured(job))
         layout->sizes[PCS_AXIS_DP] = layout->logged[PCS_AXIS_DP] = job->replicas;
-    job->no_rule = find_obstacle(job->request->measured);
+    job->no_rule = find_obstacle(job->import);
     if (job->replicas > 1)
         return 0;
     if (members == 1)
@@ -123,11 +122,10 @@ static int count_replicas(struct pcs_compare_job *job, int ranks, struct pcs_err
 /* As in the files; copies go on counting. */
 static void name_ranks(struct pcs_compare_job *job)
 {
-    const struct pcs_import_result *measured = job->request->measured;
-    const bool has_names = measured && pcs_job_layout_members(&job->layout) == 1;
+    const bool has_names = pcs_job_layout_members(&job->layout) == 1;
     int next = 0;
 
-    for (char **name = has_names ? measured->names : NULL; name && *name; name++) {
+    for (char **name = has_names ? job->import->names : NULL; name && *name; name++) {
         pcs_words_add(&job->names, "%s", *name);
         next = isdigit((unsigned char)**name) ? atoi(*name) + 1 : job->names.items_n;
     }
@@ -198,15 +196,15 @@ static int read_drawn(struct pcs_compare_job *job, struct pcs_error *error)
 
 static int read_measured(struct pcs_compare_job *job, struct pcs_error *error)
 {
-    const struct pcs_delay_table *table = job->request->measured->table;
+    const struct pcs_delay_table *table = job->import->table;
 
     take_table(job, table, 0);
     if (read_layout(job, table->ranks, error) < 0)
         return -1;
     if (pcs_job_layout_members(&job->layout) == 1 || pcs_compare_is_recorded_hsdp(job))
-        job->measured.backward_shares = job->request->measured->backward_shares;
+        job->measured.backward_shares = job->import->backward_shares;
     if (!job->request->removes_collectives)
-        job->measured.barriers = job->request->measured->loop.barriers;
+        job->measured.barriers = job->import->loop.barriers;
     return count_replicas(job, job->request->ranks, error);
 }
 
@@ -253,9 +251,11 @@ static void add_replica_settings(struct pcs_compare_job *job)
 int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_request *request,
                          struct pcs_error *error)
 {
+    static const struct pcs_import_result nothing = {};
     struct pcs_scenario *sync = &job->sync;
 
-    *job = (struct pcs_compare_job){.request = request};
+    *job = (struct pcs_compare_job){.request = request,
+                                    .import = request->measured ? request->measured : &nothing};
     add_settings(job);
     if (request->measured && read_measured(job, error) < 0)
         return -1;
@@ -291,13 +291,4 @@ void pcs_compare_job_fini(struct pcs_compare_job *job)
     pcs_words_fini(&job->settings);
     pcs_words_fini(&job->names);
     pcs_words_fini(&job->merged_rules);
-}
-
-bool pcs_compare_is_as_measured(const struct pcs_compare_job *job)
-{
-    const struct pcs_import_result *measured = job->request->measured;
-
-    return measured && measured->step_s > 0 && !job->request->gradient &&
-           measured->job_ranks <= measured->table->ranks &&
-           job->replicas == job->layout.sizes[PCS_AXIS_DP];
 }

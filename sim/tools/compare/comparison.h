@@ -2,8 +2,8 @@
  * A comparison: the same work under several rules, on the same cluster.
  *
  * A recording is reproduced first (recorded_network.h), and the job is read (job.h). Then the
- * effort is planned (plan.c), the slow ranks are found (diagnose.c), the validity test picks a
- * machine for each rule (machines.c), and every rule runs on every variant of the compute times
+ * effort is planned, the slow ranks are found (diagnose.c), the validity test picks a machine for
+ * each rule (plan.c), and every rule runs on every variant of the compute times
  * (runs.c). The promising rules run again as they would be advised (configure.c), and once more
  * without the loop's own collectives (removal.c). An answer is found in what came out (conclude.c,
  * rule_caveats.c, explain.c, explain_scenario.c, explain_network.c, explain_delivery.c,
@@ -176,9 +176,6 @@ static inline struct pcs_trial pcs_compare_trial(const struct pcs_comparison *c,
  */
 enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error);
 
-/** Choose such a machine for one rule. @return 0, or -1 with @p error */
-int pcs_compare_plan_rule(struct pcs_comparison *c, int rule, struct pcs_error *error);
-
 /** @return how many steps of a variant are simulated */
 uint32_t pcs_compare_steps(const struct pcs_comparison *c, enum pcs_simulator machine,
                            bool is_resample);
@@ -192,17 +189,11 @@ uint32_t pcs_compare_test_steps(const struct pcs_comparison *c);
 /** Set message_steps and threads for the present machines. @return what the work then takes */
 struct pcs_compare_forecast pcs_compare_fit(struct pcs_comparison *c);
 
-/** Calibrate the rounds machine, test its validity, and move rules to messages if affordable. */
+/** Calibrate the rounds machine, test its validity, and move rules to messages if affordable.
+ *  Rules that are added later are planned first, and follow the baseline's machine if they must. */
 enum pcs_status pcs_compare_choose_machines(struct pcs_comparison *c, struct pcs_error *error);
 
-/** Do the same for rules that were added later. They follow the baseline's machine if they must. */
-enum pcs_status pcs_compare_choose_further_machines(struct pcs_comparison *c,
-                                                    struct pcs_error *error);
-
-/** Simulate the rules from simulated_n on, whose machines are chosen, on all variants. */
-enum pcs_status pcs_compare_run_variants(struct pcs_comparison *c, struct pcs_error *error);
-
-/** Plan the rules that were added later, and simulate them on all variants. */
+/** Choose the machines of the rules from simulated_n on, and simulate them on all variants. */
 enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error);
 
 /** Run a task for each rule; it leaves its status in the rule's plan. @return the first failure */

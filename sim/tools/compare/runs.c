@@ -344,25 +344,18 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     return status == PCS_OK ? run_variant(c, &variant, number, error) : status;
 }
 
-enum pcs_status pcs_compare_run_variants(struct pcs_comparison *c, struct pcs_error *error)
+enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error)
 {
-    enum pcs_status status = run_variant(c, &c->first, 0, error);
     const int samples = c->seeds + c->resamples;
 
+    if (c->simulated_n == c->job.rules_n)
+        return PCS_OK;
+    enum pcs_status status = pcs_compare_choose_machines(c, error);
+    if (status == PCS_OK)
+        status = run_variant(c, &c->first, 0, error);
     for (int i = 1; status == PCS_OK && i < samples + PCS_ALTERNATIVES; i++)
         if (i < samples || c->alternatives[i - samples].is_simulated)
             status = run_further_variant(c, i, error);
     c->simulated_n = c->job.rules_n;
     return status;
-}
-
-enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error)
-{
-    if (c->simulated_n == c->job.rules_n)
-        return PCS_OK;
-    for (int i = c->simulated_n; i < c->job.rules_n; i++)
-        if (pcs_compare_plan_rule(c, i, error) < 0)
-            return PCS_FAILED;
-    const enum pcs_status status = pcs_compare_choose_further_machines(c, error);
-    return status == PCS_OK ? pcs_compare_run_variants(c, error) : status;
 }

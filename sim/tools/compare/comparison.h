@@ -94,8 +94,6 @@ struct pcs_comparison {
     int seeds, resamples;
     struct pcs_compare_alternative alternatives[PCS_ALTERNATIVES];
     struct pcs_step_profile profile;
-    uint32_t worst_step;
-    double worst_share; /**< of all waiting in that step, if it makes the answer; or 0 */
     /** The headline without the loop's collectives, as a clause; "" if that gains no more. */
     struct pcs_string after_removal;
     /** For the rule of each real run without these collectives; zeros if the loop has none. */
@@ -202,9 +200,6 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
 
 /** Find the slow ranks, stages and causes in the first variant. @return 0, or -1 without memory */
 int pcs_compare_diagnose(struct pcs_comparison *c);
-
-/** Add the log of a seed to `profile`, and find the worst step. @return 0, or -1 without memory */
-int pcs_compare_add_to_profile(struct pcs_comparison *c, const struct pcs_step_log *log);
 
 /** Set `repaired` from a log of the job. @return 0, or -1 without memory */
 int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log);

@@ -328,7 +328,7 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     const struct pcs_sequence_spec spec = {.seed = c->first.spec.seed + (uint64_t)number,
                                            .is_resampled = !is_seed && reading < 0,
                                            .omits_step = reading == PCS_WITHOUT_WORST_STEP,
-                                           .omitted_step = c->worst_step,
+                                           .omitted_step = c->profile.worst_step,
                                            .shifts_levels = reading == PCS_WITH_NODE_STALLS};
     /* If the copies are part of the log, other copies need another log. */
     const bool has_own_log =
@@ -338,7 +338,7 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
         pcs_variant_init(&variant, &c->job, has_own_log ? NULL : &c->first.log, &spec, error);
 
     if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
-        ((is_seed && pcs_compare_add_to_profile(c, &variant.log) < 0) ||
+        ((is_seed && pcs_step_profile_add(&c->profile, &variant.log) < 0) ||
          (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
         return PCS_FAIL(error, "out of memory");
     return status == PCS_OK ? run_variant(c, &variant, number, error) : status;

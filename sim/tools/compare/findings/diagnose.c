@@ -20,14 +20,6 @@ static struct pcs_step_times times_of(const struct pcs_step_log *log)
     return (struct pcs_step_times){log->times_s, (size_t)log->ranks, log->steps};
 }
 
-int pcs_compare_add_to_profile(struct pcs_comparison *c, const struct pcs_step_log *log)
-{
-    if (pcs_step_profile_add(&c->profile, log) < 0)
-        return -1;
-    c->worst_share = pcs_step_profile_decisive_step(&c->profile, &c->worst_step);
-    return 0;
-}
-
 int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
 {
     struct pcs_step_times times = times_of(log);

@@ -14,26 +14,8 @@
 #define START_SHARE 0.02
 #define STANDARD_ERRORS 4
 
-int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log)
-{
-    if (!profile->loads)
-        profile->loads = calloc(log->steps, sizeof *profile->loads);
-    if (!profile->loads)
-        return -1;
-    profile->steps = log->steps;
-    for (uint32_t t = 0; t < log->steps; t++) {
-        profile->loads[t].slowest_s += log->at[t].load.slowest_s;
-        profile->loads[t].mean_s += log->at[t].load.mean_s;
-    }
-    return 0;
-}
-
-void pcs_step_profile_fini(struct pcs_step_profile *profile)
-{
-    free(profile->loads);
-}
-
-double pcs_step_profile_decisive_step(const struct pcs_step_profile *profile, uint32_t *step)
+/* @return the share of all waiting in the worst @p step; 0 unless that step makes the answer */
+static double find_decisive_step(const struct pcs_step_profile *profile, uint32_t *step)
 {
     double worst_s = 0, sum_s = 0;
 
@@ -49,6 +31,26 @@ double pcs_step_profile_decisive_step(const struct pcs_step_profile *profile, ui
     if (profile->steps < WORST_STEPS_MIN || !(sum_s > ROUNDING * profile->loads[*step].mean_s))
         return 0;
     return worst_s > WORST_SHARE * sum_s ? worst_s / sum_s : 0;
+}
+
+int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log)
+{
+    if (!profile->loads)
+        profile->loads = calloc(log->steps, sizeof *profile->loads);
+    if (!profile->loads)
+        return -1;
+    profile->steps = log->steps;
+    for (uint32_t t = 0; t < log->steps; t++) {
+        profile->loads[t].slowest_s += log->at[t].load.slowest_s;
+        profile->loads[t].mean_s += log->at[t].load.mean_s;
+    }
+    profile->worst_share = find_decisive_step(profile, &profile->worst_step);
+    return 0;
+}
+
+void pcs_step_profile_fini(struct pcs_step_profile *profile)
+{
+    free(profile->loads);
 }
 
 /* @param first_s, rest_s  the same member of the first load of each part */

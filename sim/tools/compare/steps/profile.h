@@ -9,16 +9,13 @@
 /** Zero-initialised, it is empty. */
 struct pcs_step_profile {
     struct pcs_step_load *loads; /**< [steps] */
-    uint32_t steps;
+    uint32_t steps, worst_step;
+    double worst_share; /**< of all waiting in that step, if it makes the answer; or 0 */
 };
 
 /** All logs must have the same steps. @return 0, or -1 when there is no memory */
 int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log);
 void pcs_step_profile_fini(struct pcs_step_profile *profile);
-
-/** @return the share of all waiting in @p step, which is set to the worst one; 0 unless that step
- *  makes the answer */
-double pcs_step_profile_decisive_step(const struct pcs_step_profile *profile, uint32_t *step);
 
 /** @return whether the first @p steps are so unlike the others that they can change a gain */
 bool pcs_step_profile_starts_unusually(const struct pcs_step_profile *profile, uint32_t steps);

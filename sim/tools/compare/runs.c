@@ -8,7 +8,6 @@
 #include "sim/base/text/allocate.h"
 #include "sim/run/results/run_finding.h"
 #include "sim/tools/compare/comparison.h"
-#include "sim/tools/compare/job/loop_costs.h"
 #include "workloads/distribution.h"
 
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
@@ -286,17 +285,54 @@ static void simulate(void *context, size_t i, const atomic_bool *stop)
         plan->status = find_exposed_copies(c, trial, &plan->error);
 }
 
+/* The machines simulate the waiting in the barriers of a measured loop. All ranks spend the rest of
+ * its collectives' time together, so that is added to the results. */
+static void charge(struct pcs_answer_sample *sample, double seconds)
+{
+    sample->step_s += seconds;
+    sample->communication_s += seconds;
+}
+
+/* Before a simulated barrier, a round can run while a straggler still computes. Where the real
+ * collective may leave no time for that, the rule pays for the round as the baseline does. */
+static void expose_rounds(const struct pcs_compare_job *job,
+                          const struct pcs_answer_sample *waiting, struct pcs_answer_sample *sample)
+{
+    const double round_s = waiting->communication_s - pcs_loop_cost_s(job);
+    const double saved_s = waiting->step_s - pcs_loop_cost_s(job) - sample->step_s;
+
+    charge(sample, fmax(fmin(job->import->loop.exposing_share * round_s, saved_s), 0));
+}
+
+/* @param waiting  on the same times, and already charged */
+static void charge_rule(const struct pcs_compare_job *job, int rule,
+                        const struct pcs_answer_sample *waiting, struct pcs_answer_sample *sample)
+{
+    if (job->rules[rule].is_halved) {
+        charge(sample, pcs_loop_cost_s(job));
+        return;
+    }
+    if (job->measured.barriers &&
+        !pcs_kind_waits_for_all(job->rules[rule].scenario.collective.kind))
+        expose_rounds(job, waiting, sample);
+    if (!job->request->removes_collectives)
+        charge(sample, job->import->loop.kept_s);
+    if (!pcs_compare_is_attachable(job, rule))
+        charge(sample, job->import->loop.removed_s);
+}
+
 static void charge_new_samples(struct pcs_comparison *c, int number)
 {
     struct pcs_answer_sample *waiting = &pcs_compare_samples(c, 0)[number];
+    const double loop_s = pcs_loop_cost_s(&c->job);
 
     if (c->simulated_n == 0) {
-        pcs_loop_charge_waiting(&c->job, waiting);
-        pcs_loop_charge_waiting(&c->job, &pcs_compare_samples(c, PCS_SAMPLES_EVENED)[number]);
-        pcs_loop_charge_waiting(&c->job, &pcs_compare_samples(c, PCS_SAMPLES_BALANCED)[number]);
+        charge(waiting, loop_s);
+        charge(&pcs_compare_samples(c, PCS_SAMPLES_EVENED)[number], loop_s);
+        charge(&pcs_compare_samples(c, PCS_SAMPLES_BALANCED)[number], loop_s);
     }
     for (int i = c->simulated_n > 0 ? c->simulated_n : 1; i < c->job.rules_n; i++)
-        pcs_loop_charge_rule(&c->job, i, waiting, &pcs_compare_samples(c, i)[number]);
+        charge_rule(&c->job, i, waiting, &pcs_compare_samples(c, i)[number]);
 }
 
 static enum pcs_status run_variant(struct pcs_comparison *c, const struct pcs_variant *variant,

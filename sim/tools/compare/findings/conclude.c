@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/tools/compare/comparison.h"
-#include "sim/tools/compare/job/loop_costs.h"
 
 /* An alternative matters if it changes the advised row's gain by this much. */
 #define GAIN_DIFFERENCE 0.02

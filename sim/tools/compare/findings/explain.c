@@ -1,13 +1,13 @@
 /*
  * What an answer rests on, and the warnings about its input. The caveats are in rule_caveats.c.
  */
+#include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
 #include "sim/kinds/rules/spelling.h"
+#include "sim/scenario/keys/delay_selection.h"
 #include "sim/tools/compare/comparison.h"
-#include "sim/tools/compare/job/scenario_traces.h"
-#include "sim/tools/compare/job/selected_steps.h"
 
 /* A gradient without a unit that is smaller than this probably lacks its unit. */
 #define SMALL_GRADIENT_BYTES 100000
@@ -138,6 +138,49 @@ static void explain_times(struct pcs_comparison *c)
         pcs_words_add(words, "Interval: a single simulation does not show the effect of chance.");
 }
 
+/* @param steps  that are simulated per seed */
+static void explain_traces(const struct pcs_compare_job *job, uint32_t steps,
+                           struct pcs_words *assumptions)
+{
+    const uint32_t trace_steps = pcs_compare_copied_steps(job, PCS_COPIES_ALIGNED);
+
+    if (trace_steps > 0)
+        pcs_words_add(assumptions,
+                      "Further ranks: they repeat a trace's deviations from other steps (copies: "
+                      "aligned). Steps that are slow everywhere, such as checkpoints, stay in "
+                      "place, and the recurring pauses of a single rank are not copied.");
+    if (trace_steps > steps)
+        pcs_words_add(assumptions,
+                      "Steps of the trace: the first %u of %u are simulated. Later steps only "
+                      "supply deviations for the further ranks.",
+                      steps, trace_steps);
+    if (pcs_compare_copied_steps(job, PCS_COPIES_SHIFTED) > 0)
+        pcs_words_add(assumptions,
+                      "Shifted copies: further ranks replay a trace from random steps, as the "
+                      "scenario asks (copies: shifted). Steps that are slow everywhere, such as "
+                      "checkpoints, then act as stragglers, which overstates the gain.");
+}
+
+static void explain_selections(const struct pcs_compare_job *job, struct pcs_words *assumptions,
+                               struct pcs_words *warnings)
+{
+    if (pcs_compare_is_measured(job))
+        return;
+    pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1, warnings);
+    if (job->added_steps > 0)
+        pcs_words_add(warnings,
+                      "the gain depends on the length of the run, and it holds for %" PRIu32
+                      " steps instead of the scenario's %" PRIu32 ", because all ranks wait only "
+                      "once in %d steps; `pcollsim sweep` runs any length",
+                      job->run_steps, job->run_steps - job->added_steps, PCS_RULE_SYNC_PERIOD);
+    if (job->run_steps > 0)
+        pcs_words_add(assumptions,
+                      "Selected steps: the gain holds for a run of %" PRIu32 " steps, counted from "
+                      "step 0 without a warm-up. Each rule runs on to the next step in which all "
+                      "ranks wait, usually a multiple of %d.",
+                      job->run_steps, PCS_RULE_SYNC_PERIOD);
+}
+
 static void explain_communication(struct pcs_comparison *c)
 {
     const struct pcs_scenario *sync = &c->job.rules[0].scenario;
@@ -180,8 +223,8 @@ void pcs_compare_explain(struct pcs_comparison *c)
     for (int i = 0; i < c->job.merged_rules.items_n; i++)
         pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
-    pcs_compare_explain_traces(&c->job, c->first.log.steps, &c->assumptions);
-    pcs_compare_explain_selections(&c->job, &c->assumptions, &c->warnings);
+    explain_traces(&c->job, c->first.log.steps, &c->assumptions);
+    explain_selections(&c->job, &c->assumptions, &c->warnings);
     explain_communication(c);
     if (pcs_compare_has_barriers(&c->job))
         pcs_words_add(&c->assumptions,

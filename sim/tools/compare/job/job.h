@@ -6,11 +6,10 @@
 #ifndef PCS_COMPARE_JOB_H
 #define PCS_COMPARE_JOB_H
 
+#include "analysis/report/own_times.h"
 #include "sim/base/text/words.h"
 #include "sim/scenario/scenario.h"
 #include "sim/tools/compare/answer/answer.h"
-#include "sim/tools/compare/job/loop_outline.h"
-#include "sim/tools/compare/job/real_work.h"
 #include "sim/tools/compare/steps/step_log.h"
 #include "sim/tools/fit/benchmark_links.h"
 #include "workloads/import/import.h"
@@ -27,6 +26,26 @@
 #define PCS_COMPARE_NO_POLICY                                                                      \
     "collective.policy: compare judges fixed rules only, and starts no policy; expected no such "  \
     "key. To compare a policy with fixed rules, use `pcollsim sweep --policy FILE`"
+
+/** What tells the loops of two runs apart. A figure that is NAN differs from no other. */
+struct pcs_loop_outline {
+    uint32_t steps;
+    double synchronized_share; /**< of the steps, those with a collective besides the gradient's */
+    double gradient_bytes;
+};
+
+struct pcs_loop_outline pcs_loop_outline_of(const struct pcs_import_result *measured);
+
+/** Own times for the test of equal work, of the ranks that both runs have. The tables own their
+ *  calls, and have no names. */
+struct pcs_real_work {
+    struct pcs_own_table real, measured;
+};
+
+/** Blocks. The work must be released whatever the result. @return 0, or -1 when out of memory */
+int pcs_real_work_init(struct pcs_real_work *work, const struct pcs_import_result *real,
+                       const struct pcs_import_result *measured);
+void pcs_real_work_fini(struct pcs_real_work *work);
 
 /** A recorded real run. */
 struct pcs_real_run {
@@ -173,6 +192,12 @@ static inline const char *pcs_compare_default_platform(const struct pcs_compare_
                                                           : PCS_COMPARE_PLATFORM;
 }
 
+/** @return the mean time that the collectives of the measured loop add to a step */
+static inline double pcs_loop_cost_s(const struct pcs_compare_job *job)
+{
+    return job->import->loop.kept_s + job->import->loop.removed_s;
+}
+
 /** @return whether the job was recorded under FSDP2 with hybrid sharding */
 static inline bool pcs_compare_is_recorded_hsdp(const struct pcs_compare_job *job)
 {
@@ -205,6 +230,37 @@ int pcs_compare_add_halved(struct pcs_compare_job *job, struct pcs_error *error)
 /** @return what the answer calls the cluster */
 const char *pcs_compare_platform_name(const struct pcs_compare_request *request);
 
+/** Choose aligned copies for each trace that @p scenario extends without stating a method. */
+void pcs_compare_align_traces(struct pcs_scenario *scenario);
+
+/** @return the steps of the longest trace that the job's draws extend by @p method; 0 if none */
+uint32_t pcs_compare_copied_steps(const struct pcs_compare_job *job, enum pcs_copy_method method);
+
+/**
+ * Copy a rule as people type it: "Quorum 90 %  grace = 5 ms" is "quorum 90% grace=5ms".
+ *
+ * @return 0, or -1 with @p error
+ */
+int pcs_rule_name_read(const char *text, size_t length, char name[PCS_ANSWER_TEXT_SIZE],
+                       struct pcs_error *error);
+
+/** @return the value that @p rule gives to @p key, not terminated; or NULL */
+const char *pcs_rule_name_value(const char *rule, const char *key);
+
+/** With fewer nodes, a step's median cannot separate a node's stalls from those of the job. */
+#define PCS_COMPARE_NODES_MIN 4
+
+/** @return how many replicas shared a node according to a recording; 0 if that is unknown */
+int pcs_compare_recorded_node(const struct pcs_compare_job *job);
+
+/** @return how many nodes were measured, if they are too few and are copied to further nodes; else
+ *          0. Unless a recording tells, the nodes are taken to be those of the platform. */
+int pcs_compare_few_nodes(const struct pcs_compare_job *job);
+
+/** Move the job's `sync` and its settings to the hosts of a recording, unless the platform states
+ *  its ranks per node. @return 0, or -1 with @p error */
+int pcs_compare_keep_recorded_hosts(struct pcs_compare_job *job, struct pcs_error *error);
+
 /* The steps of pcs_compare_job_init(), which return as it does. */
 
 /** Load a scenario from the job's settings. */
@@ -212,6 +268,8 @@ int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *sce
                      struct pcs_error *error);
 /** Add the setting for the gradient's size. */
 int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *error);
+/** Set run_steps, after the source has been loaded. */
+int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *error);
 /** Decide how the gradient is sent. */
 int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error);
 /** Give a rule's scenario one bucket for each of @p layers, scaled to its gradient. */

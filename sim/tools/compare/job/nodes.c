@@ -1,9 +1,11 @@
-#include "sim/tools/compare/job/nodes.h"
-
+/*
+ * How the measured replicas of a job lie on nodes.
+ */
 #include <sys/param.h>
 
 #include "sim/base/yaml/yaml.h"
 #include "sim/kinds/host_costs.h"
+#include "sim/tools/compare/job/job.h"
 #include "workloads/distribution.h"
 
 int pcs_compare_recorded_node(const struct pcs_compare_job *job)

@@ -1,16 +1,30 @@
 /*
- * A recording is read as a report reads it, so that both judge the same calls by the same step
- * time. What a report does not take, such as a log or a part of the ranks, gives its imported
- * times.
+ * The loop and the own times of a real run. A recording is read as a report reads it, so that both
+ * judge the same calls by the same step time. What a report does not take, such as a log or a part
+ * of the ranks, gives its imported times.
  */
-#include "sim/tools/compare/job/real_work.h"
-
 #include <math.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
 #include "analysis/measure/measure.h"
 #include "sim/base/system/path.h"
+#include "sim/tools/compare/job/job.h"
+
+struct pcs_loop_outline pcs_loop_outline_of(const struct pcs_import_result *measured)
+{
+    const struct pcs_delay_table *table = measured->table;
+    const struct pcs_loop_collectives *loop = &measured->loop;
+    const double n = table->steps;
+
+    return (struct pcs_loop_outline){
+        .steps = table->steps,
+        .synchronized_share =
+            loop->is_recorded || loop->barriers ? loop->synchronized_steps / n : (double)NAN,
+        .gradient_bytes = measured->source == PCS_SOURCE_RECORDING && measured->gradient_bytes > 0
+                              ? (double)measured->gradient_bytes
+                              : (double)NAN};
+}
 
 /* @return the path of the manifest, or NULL */
 static const char *find_manifest(const struct pcs_import_result *read)

@@ -10,8 +10,6 @@
 #include "sim/kinds/rules/spelling.h"
 #include "sim/scenario/compute_parts.h"
 #include "sim/tools/compare/job/delivery.h"
-#include "sim/tools/compare/job/rule_name.h"
-#include "sim/tools/compare/job/scenario_traces.h"
 
 #define PERIOD_MAX 100000
 

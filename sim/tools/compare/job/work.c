@@ -7,9 +7,6 @@
 #include "platforms/slow_hosts.h"
 #include "sim/run/rank/mapping.h"
 #include "sim/tools/compare/job/job.h"
-#include "sim/tools/compare/job/nodes.h"
-#include "sim/tools/compare/job/scenario_traces.h"
-#include "sim/tools/compare/job/selected_steps.h"
 #include "workloads/distribution.h"
 
 /* Where the user says nothing. */

@@ -5,7 +5,6 @@
 #include <sys/param.h>
 
 #include "analysis/figure_text.h"
-#include "sim/tools/compare/job/loop_costs.h"
 #include "sim/tools/compare/trials/variant.h"
 #include "sim/tools/fit/root.h"
 

@@ -1,16 +1,40 @@
-#include "sim/tools/compare/job/selected_steps.h"
-
+/*
+ * Workloads whose times are drawn. Their traces are extended to more ranks as a log is, unless the
+ * scenario asks for shifted copies. If they select steps, the gain depends on the length of the
+ * run, so a comparison simulates that length instead of choosing its own.
+ */
 #include <inttypes.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include "sim/kinds/rules/spelling.h"
 #include "sim/scenario/keys/delay_selection.h"
+#include "sim/tools/compare/job/job.h"
 
 /* Compute times that a comparison draws for one seed, and holds in memory. */
 #define TIMES_MAX (16U << 20)
 /* Without a scenario, the run has twice the steps that the selections name, and at least these. */
 #define STEPS_MIN 192U
+
+void pcs_compare_align_traces(struct pcs_scenario *scenario)
+{
+    const int ranks = scenario->ranks * pcs_drawn_gpus(scenario);
+
+    pcs_delay_choose_copies(&scenario->compute, ranks, PCS_COPIES_ALIGNED);
+    pcs_delay_choose_copies(&scenario->delay, ranks, PCS_COPIES_ALIGNED);
+}
+
+uint32_t pcs_compare_copied_steps(const struct pcs_compare_job *job, enum pcs_copy_method method)
+{
+    const struct pcs_scenario *s = &job->source;
+
+    if (pcs_compare_is_measured(job))
+        return 0;
+    const int ranks = s->ranks * pcs_drawn_gpus(s);
+    const uint32_t compute_steps = pcs_delay_copied_steps(&s->compute, ranks, method);
+    const uint32_t delay_steps = pcs_delay_copied_steps(&s->delay, ranks, method);
+    return MAX(compute_steps, delay_steps);
+}
 
 /** Load the job's scenario without the settings that replace its length. */
 static int read_own_steps(const struct pcs_compare_job *job, uint64_t *steps,
@@ -53,24 +77,4 @@ int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *er
     job->run_steps = (uint32_t)steps;
     job->added_steps = job->request->path ? (uint32_t)padding : 0;
     return 0;
-}
-
-void pcs_compare_explain_selections(const struct pcs_compare_job *job,
-                                    struct pcs_words *assumptions, struct pcs_words *warnings)
-{
-    if (pcs_compare_is_measured(job))
-        return;
-    pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1, warnings);
-    if (job->added_steps > 0)
-        pcs_words_add(warnings,
-                      "the gain depends on the length of the run, and it holds for %" PRIu32
-                      " steps instead of the scenario's %" PRIu32 ", because all ranks wait only "
-                      "once in %d steps; `pcollsim sweep` runs any length",
-                      job->run_steps, job->run_steps - job->added_steps, PCS_RULE_SYNC_PERIOD);
-    if (job->run_steps > 0)
-        pcs_words_add(assumptions,
-                      "Selected steps: the gain holds for a run of %" PRIu32 " steps, counted from "
-                      "step 0 without a warm-up. Each rule runs on to the next step in which all "
-                      "ranks wait, usually a multiple of %d.",
-                      job->run_steps, PCS_RULE_SYNC_PERIOD);
 }

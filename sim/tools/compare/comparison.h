@@ -3,11 +3,9 @@
  *
  * A recording is reproduced first (recorded_network.h), and the job is read (job.h). Then the
  * effort is planned, the slow ranks are found (diagnose.c), the validity test picks a machine for
- * each rule (plan.c), and every rule runs on every variant of the compute times
- * (runs.c). The promising rules run again as they would be advised (configure.c), and once more
- * without the loop's own collectives (removal.c). An answer is found in what came out (conclude.c,
- * rule_caveats.c, explain.c, explain_scenario.c, explain_network.c, explain_delivery.c,
- * timeline.c).
+ * each rule (plan.c), and every rule runs on every variant of the compute times (runs.c). The
+ * promising rules run again as they would be advised (configure.c), and once more without the
+ * loop's own collectives. An answer is found in what came out (findings/).
  */
 #ifndef PCS_COMPARE_COMPARISON_H
 #define PCS_COMPARE_COMPARISON_H
@@ -214,9 +212,6 @@ void pcs_compare_fill_rows(const struct pcs_comparison *c, enum pcs_alternative 
 /** Simulate the rules that could be advised with the settings that they would get. */
 enum pcs_status pcs_compare_configure(struct pcs_comparison *c, struct pcs_error *error);
 
-/** Find what removing the collectives of the measured loop would gain, if it has any. */
-enum pcs_status pcs_compare_try_removal(struct pcs_comparison *c, struct pcs_error *error);
-
 enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error *error);
 
 /** Put each real run beside its prediction. */
@@ -235,9 +230,6 @@ void pcs_compare_explain(struct pcs_comparison *c);
 /** Warn where a sweep of the same scenario would measure something else.
  *  @return 0, or -1 when out of memory */
 int pcs_compare_explain_scenario(struct pcs_comparison *c);
-
-/** Add the doubts and the assumptions about the network. */
-void pcs_compare_explain_network(struct pcs_comparison *c);
 
 /** Add what a real job needs in order to get the gain, and what could undo it. */
 void pcs_compare_explain_delivery(struct pcs_comparison *c);

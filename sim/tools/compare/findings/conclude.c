@@ -207,7 +207,6 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     if (pcs_compare_add_caveats(c) < 0)
         return PCS_FAIL(error, "out of memory");
     pcs_compare_explain(c);
-    pcs_compare_explain_network(c);
     pcs_compare_explain_delivery(c);
     if (pcs_compare_explain_scenario(c) < 0)
         return PCS_FAIL(error, "out of memory");

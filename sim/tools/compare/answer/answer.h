@@ -100,16 +100,14 @@ struct pcs_answer_check {
     struct pcs_string doubt; /**< a sentence on a gain that is void or not as predicted; or "" */
 };
 
-/** It owns its strings, and borrows everything else that it points to. */
+/** It owns its strings, and borrows everything else. Its lists end with NULL, or are NULL. */
 struct pcs_answer {
     /* What is known: */
     struct pcs_string subject; /**< "steps.csv · 64 ranks · 1 GiB gradient · ..." */
     char **assumptions;        /**< each "WHAT: the rest" */
-    int assumptions_n;
-    const char *command; /**< that gives the same answer again; or NULL */
-    char **warnings;     /**< sentences that could reverse the advice */
-    int warnings_n;
-    char **remarks; /**< caveats that follow the table; they end with NULL, or are NULL */
+    const char *command;       /**< that gives the same answer again; or NULL */
+    char **warnings;           /**< sentences that could reverse the advice */
+    char **remarks;            /**< caveats that follow the table */
     /** The terminal's line on the simulated job, with the paths of the platform and the output. */
     struct pcs_string job;
     struct pcs_answer_check checks[PCS_ANSWER_CHECKS_MAX];
@@ -117,13 +115,12 @@ struct pcs_answer {
     double causes[PCS_CAUSES]; /**< shares of the lost time */
     const char *runner;        /**< a sentence on what can run the advised rule; or NULL */
     const char *no_rule;       /**< a sentence on why the job can use no rule; or NULL */
-    bool has_hybrid_code;      /**< the rows' code is for a job with hybrid sharding */
-    bool has_c_code;           /**< the code of the rules is for libpcoll */
+    const char *code_comment;  /**< follows the code of the advised rule */
     bool gains_by_removal; /**< a rule would gain more if the loop had no collectives of its own */
     bool suspects_stages;  /**< the slow ranks may be a pipeline stage, whose work cannot vanish */
-    bool assumes_gradient; /**< its size is the default, and the memory follows from it */
-    bool lacks_compute;    /**< the times are those of a simulation that left the computation out */
-    bool has_replicas;     /**< each of the `ranks` is a replica of several GPUs */
+    const char *memory_proviso; /**< follows each figure of memory; or "" */
+    bool lacks_compute; /**< the times are those of a simulation that left the computation out */
+    bool has_replicas;  /**< each of the `ranks` is a replica of several GPUs */
     int ranks;
     char **names;        /**< what the user calls each rank: "3" */
     const double *times; /**< compute time of rank r in step t at [r * steps + t] */
@@ -197,15 +194,6 @@ static inline const char *pcs_answer_unit(const struct pcs_answer *answer)
     return answer->has_replicas ? "replica" : "rank";
 }
 
-/** @return the comment that follows the code of the advised rule */
-static inline const char *pcs_answer_code_comment(const struct pcs_answer *answer)
-{
-    if (answer->has_c_code)
-        return "/* for pcoll_open() */";
-    return answer->has_hybrid_code ? "# experimental with hybrid sharding"
-                                   : "# not with ZeRO or FSDP";
-}
-
 /** @return the row that the front table shows in the place of row @p i, or -1 for none */
 int pcs_answer_row_at(const struct pcs_answer *answer, int i);
 
@@ -254,12 +242,6 @@ static inline struct pcs_answer_prediction pcs_answer_predict(const struct pcs_a
 {
     return (struct pcs_answer_prediction){answer->rules[row].step_s.mean,
                                           answer->rules[row].on_time.mean};
-}
-
-/** @return the words that follow each figure of memory, or "" */
-static inline const char *pcs_answer_memory_proviso(const struct pcs_answer *answer)
-{
-    return answer->assumes_gradient ? " with the assumed gradient size (see --gradient)" : "";
 }
 
 #endif

@@ -133,6 +133,12 @@ static void print_wrapped(const char *prefix, const char *text, FILE *out)
     pcs_wrap_paragraph(text, wrap, out);
 }
 
+static void print_notes(char **notes, FILE *out)
+{
+    for (; notes && *notes; notes++)
+        print_wrapped("Note: ", *notes, out);
+}
+
 static void print_headline(const struct pcs_answer *answer, FILE *out)
 {
     const char *headline = pcs_string_text(&answer->headline);
@@ -175,8 +181,7 @@ static void print_real_gains(const struct pcs_answer *answer, FILE *out)
 
     for (int i = 0; i < answer->checks_n; i++) {
         const struct pcs_answer_check *check = &answer->checks[i];
-        for (int k = 0; k < check->differences.items_n; k++)
-            print_wrapped("Note: ", check->differences.items[k], out);
+        print_notes(check->differences.items, out);
         pcs_string_set(
             &text, "Gain of %s over the first row: %+.1f %% steps per hour (predicted: %+.1f %%).",
             check->name, 100 * (all_s / check->step_s - 1),
@@ -212,7 +217,7 @@ static void print_code(const struct pcs_answer *answer, FILE *out)
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
 
     if (*rule->code)
-        print_call(rule->code, pcs_answer_code_comment(answer), out);
+        print_call(rule->code, answer->code_comment, out);
     else if (rule->role == PCS_ROLE_RULE)
         fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }
@@ -224,8 +229,7 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     print_headline(answer, out);
     print_wrapped("", pcs_string_text(&answer->price), out);
     print_wrapped("", pcs_string_text(&answer->repair), out);
-    for (int i = 0; i < answer->warnings_n; i++)
-        print_wrapped("Note: ", answer->warnings[i], out);
+    print_notes(answer->warnings, out);
     fputs("  wait for               more samples per hour      step  on time  late by\n", out);
     for (int i = 0; i < answer->rules_n; i++)
         if (pcs_answer_lists_row(answer, i))
@@ -233,8 +237,7 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     for (int i = 0; i < answer->rules_n; i++)
         if (pcs_answer_row_at(answer, i) >= 0)
             print_rule(answer, pcs_answer_row_at(answer, i), most, is_utf8, out);
-    for (char **remark = answer->remarks; remark && *remark; remark++)
-        print_wrapped("Note: ", *remark, out);
+    print_notes(answer->remarks, out);
     print_wrapped("", answer->turns, out);
     print_wrapped("", answer->why, out);
     if (answer->checks_n > 0)

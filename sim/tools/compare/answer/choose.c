@@ -132,8 +132,7 @@ static void add_memory(const struct pcs_answer_rule *rule, struct pcs_answer *an
     if (!(rule->memory_bytes > 0))
         return;
     pcs_figure_rough_bytes(rule->memory_bytes, memory);
-    pcs_string_add(&answer->price, " Memory: up to %s%s.", memory,
-                   pcs_answer_memory_proviso(answer));
+    pcs_string_add(&answer->price, " Memory: up to %s%s.", memory, answer->memory_proviso);
 }
 
 static void say_gain(struct pcs_answer *answer)

@@ -81,15 +81,9 @@ static void put_dot(FILE *out, const struct plot *plot, int rank, uint32_t step)
             y_of(plot, time_of(plot->answer, rank, step)));
 }
 
-/** @return whether each n-th rank, counted round and round, is all of them in turn */
-static bool comes_to_all(size_t every, size_t ranks)
+static size_t common_divisor(size_t a, size_t b)
 {
-    while (ranks > 0) { /* they have no common divisor */
-        const size_t rest = every % ranks;
-        every = ranks;
-        ranks = rest;
-    }
-    return every == 1;
+    return b > 0 ? common_divisor(b, a % b) : a;
 }
 
 static void draw_dots(FILE *out, const struct plot *plot)
@@ -98,7 +92,7 @@ static void draw_dots(FILE *out, const struct plot *plot)
     const size_t ranks = (size_t)answer->times_ranks, n = ranks * answer->times_steps;
     size_t every = (n + DOTS_MAX - 1) / DOTS_MAX;
 
-    while (!comes_to_all(every, ranks))
+    while (common_divisor(every, ranks) != 1) /* so that all ranks get their turn */
         every++;
     fputs("<path class=\"dots\" d=\"", out);
     for (size_t i = 0; i < n; i += every)

@@ -202,12 +202,11 @@ static void put_assumptions(const struct pcs_answer *answer, FILE *out)
 {
     pcs_page_element(out, "h2", "What this rests on");
     fputs("<ul>\n", out);
-    for (int i = 0; i < answer->assumptions_n; i++) {
-        const char *text = answer->assumptions[i];
-        const size_t what = strcspn(text, ":") + 1;
+    for (char **text = answer->assumptions; text && *text; text++) {
+        const size_t what = strcspn(*text, ":") + 1;
         fputs("<li>", out);
-        pcs_page_element(out, "b", "%.*s", (int)what, text);
-        pcs_page_text(out, text + what);
+        pcs_page_element(out, "b", "%.*s", (int)what, *text);
+        pcs_page_text(out, *text + what);
     }
     fputs("</ul>\n", out);
 }
@@ -283,7 +282,7 @@ void pcs_answer_page(const struct pcs_answer *answer, FILE *out)
         pcs_page_element(out, "p class=\"warning\"", "%s", answer->runner);
     if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
         pcs_page_element(out, "pre", "%s  %s", answer->rules[answer->chosen].code,
-                         pcs_answer_code_comment(answer));
+                         answer->code_comment);
     if (answer->checks_n > 0)
         put_checks(answer, out);
     put_times(answer, out);

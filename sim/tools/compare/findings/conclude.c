@@ -166,19 +166,23 @@ static void complete_causes(struct pcs_comparison *c)
 void pcs_compare_begin_answer(struct pcs_comparison *c)
 {
     struct pcs_answer *answer = &c->answer;
+    const char *torch_comment = pcs_compare_is_recorded_hsdp(&c->job)
+                                    ? "# experimental with hybrid sharding"
+                                    : "# not with ZeRO or FSDP";
 
-    *answer = (struct pcs_answer){.ranks = c->job.replicas,
-                                  .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
-                                  .has_hybrid_code = pcs_compare_is_recorded_hsdp(&c->job),
-                                  .has_c_code = c->job.import->is_mpi,
-                                  .suspects_stages = c->suspects_stages,
-                                  .assumes_gradient = c->job.assumes_gradient,
-                                  .lacks_compute = *pcs_compare_missing_compute(c->job.request),
-                                  .no_rule = c->job.no_rule,
-                                  .names = c->job.names.items,
-                                  .times = c->times,
-                                  .times_ranks = c->first.log.ranks,
-                                  .times_steps = c->first.log.steps};
+    *answer = (struct pcs_answer){
+        .ranks = c->job.replicas,
+        .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
+        .code_comment = c->job.import->is_mpi ? "/* for pcoll_open() */" : torch_comment,
+        .suspects_stages = c->suspects_stages,
+        .memory_proviso =
+            c->job.assumes_gradient ? " with the assumed gradient size (see --gradient)" : "",
+        .lacks_compute = *pcs_compare_missing_compute(c->job.request),
+        .no_rule = c->job.no_rule,
+        .names = c->job.names.items,
+        .times = c->times,
+        .times_ranks = c->first.log.ranks,
+        .times_steps = c->first.log.steps};
     complete_causes(c);
     pcs_compare_fill_rows(c, PCS_AS_MEASURED, answer);
 }
@@ -211,9 +215,7 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
     if (pcs_compare_explain_scenario(c) < 0)
         return PCS_FAIL(error, "out of memory");
     answer->assumptions = c->assumptions.items;
-    answer->assumptions_n = c->assumptions.items_n;
     answer->warnings = c->warnings.items;
-    answer->warnings_n = c->warnings.items_n;
     answer->remarks = c->remarks.items;
     return pcs_compare_record_timelines(c, error);
 }

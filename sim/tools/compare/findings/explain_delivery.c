@@ -43,7 +43,7 @@ static void explain_bound(struct pcs_comparison *c)
         "A larger bound gains more: %.0f %% with max_staleness=%u, for up to %s of memory "
         "per rank%s.",
         100 * unbounded->more_samples.mean, unbounded->age_max_steps, memory,
-        pcs_answer_memory_proviso(&c->answer));
+        c->answer.memory_proviso);
 }
 
 /* The table shows a rule that looks like the advice, but it is not safe to run as it stands. */
@@ -60,7 +60,7 @@ static void explain_displaced_rule(struct pcs_comparison *c)
     if (pcs_compare_needs_bound(&c->job))
         pcs_words_add(&c->remarks,
                       "As shown, %s can take %s of memory per rank%s. As \"%s\" it gains %.1f %%.",
-                      c->job.rules[plain].name, memory, pcs_answer_memory_proviso(&c->answer),
+                      c->job.rules[plain].name, memory, c->answer.memory_proviso,
                       c->job.rules[configured].name,
                       100 * c->answer.rules[configured].more_samples.mean);
     else

@@ -192,6 +192,7 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
         own->sync_period = PCS_RULE_SYNC_PERIOD; /* so that nobody falls far behind */
     if (pcs_global_period(own) > PERIOD_MAX)
         return pcs_error_set(error, "expected a period of at most %d steps", PERIOD_MAX);
+    pcs_compare_align_traces(scenario);
     scenario->backward_share = job->backward_share;
     if (pcs_kind_row(own->kind)->carrier != PCS_CARRIER_LIBRARY)
         scenario->costs.round_s +=
@@ -377,7 +378,6 @@ static int append(struct pcs_compare_job *job, const struct pcs_collective_spec 
     if (read_rule(job, all, added, error) < 0)
         return -1;
     added->scenario.compute_parts = job->rules[0].scenario.compute_parts;
-    pcs_compare_align_traces(&added->scenario);
     return job->rules_n++;
 }
 

@@ -269,12 +269,7 @@ int pcs_compare_job_init(struct pcs_compare_job *job, const struct pcs_compare_r
             return -1;
     }
     name_ranks(job);
-    int rc = pcs_compare_choose_buckets(job, error);
-    if (rc == 0)
-        rc = pcs_compare_read_rules(job, error);
-    for (int i = 0; i < job->rules_n; i++)
-        pcs_compare_align_traces(&job->rules[i].scenario);
-    return rc;
+    return pcs_compare_choose_buckets(job, error) < 0 ? -1 : pcs_compare_read_rules(job, error);
 }
 
 void pcs_compare_job_fini(struct pcs_compare_job *job)

@@ -117,6 +117,7 @@ static void describe_links(struct fit *fit, double s_per_byte)
     struct pcs_recorded_network *network = fit->network;
     const double rate =
         fmin(fmax(round(1 / s_per_byte), PCS_GPUS_BYTES_PER_S_MIN), PCS_GPUS_BYTES_PER_S_MAX);
+    char host_rate[PCS_FIGURE_TEXT_SIZE];
 
     if (fit->request->whole->is_mpi) /* The limit covers both directions together. */
         snprintf(network->platform, sizeof network->platform,
@@ -127,7 +128,8 @@ static void describe_links(struct fit *fit, double s_per_byte)
         snprintf(network->platform, sizeof network->platform,
                  "{model: gpus, gpus: %d, inside: [%s], between: [%s + %.0fBps]}", fit->host_gpus,
                  uses_nccl ? "5us + 300GBps" : "1us + 2000GBps", uses_nccl ? "6us" : "50us", rate);
-    network->host_bytes_per_s = rate * fit->host_gpus;
+    pcs_figure_rough_bytes(rate * fit->host_gpus, host_rate);
+    snprintf(network->name, sizeof network->name, "fitted %s/s per host", host_rate);
     fit->request->platform = network->platform;
 }
 
@@ -170,7 +172,6 @@ static void fit_rate(struct fit *fit)
 {
     struct pcs_recorded_network *network = fit->network;
     const struct pcs_import_result *whole = fit->request->whole;
-    char rate[PCS_FIGURE_TEXT_SIZE];
 
     fit->host_gpus = MIN(howmany(whole->job_ranks, whole->hosts), HOST_GPUS_MAX);
     fit->request->uses_ring = whole->uses_gloo && fit->host_gpus == 1 && !fit->request->layout &&
@@ -182,8 +183,6 @@ static void fit_rate(struct fit *fit)
     solve(fit, fastest, fmin(fmax(slowest, 2 * fastest), 1 / PCS_GPUS_BYTES_PER_S_MIN),
           VISIBLE_SHARE);
     network->is_bound = network->exposed_share < HIDDEN_SHARE;
-    pcs_figure_rough_bytes(network->host_bytes_per_s, rate);
-    snprintf(network->name, sizeof network->name, "fitted %s/s per host", rate);
 }
 
 static void fit_fixed_cost(struct fit *fit)

@@ -17,13 +17,12 @@ enum pcs_network_source {
 
 struct pcs_recorded_network {
     enum pcs_network_source source;
-    double host_bytes_per_s; /**< the fitted rate */
-    bool is_bound;           /**< communication was hidden, so the links may be much faster */
-    bool lacks_rule;         /**< the rule of the recording could not be simulated */
-    bool misses_step;        /**< the measured step is not reproduced, so no gain is given */
-    int buckets;             /**< in which that rule sends the gradient */
-    bool lacks_memory;       /**< an allocation failed, so the other members mean nothing */
-    double exposed_share;    /**< of the recorded step that the fit had to explain */
+    bool is_bound;        /**< communication was hidden, so the links may be much faster */
+    bool lacks_rule;      /**< the rule of the recording could not be simulated */
+    bool misses_step;     /**< the measured step is not reproduced, so no gain is given */
+    int buckets;          /**< in which that rule sends the gradient */
+    bool lacks_memory;    /**< an allocation failed, so the other members mean nothing */
+    double exposed_share; /**< of the recorded step that the fit had to explain */
     /** The measured job, and its simulation on the network in use; 0 if that was not simulated. */
     double real_step_s, simulated_step_s;
     char platform[PCS_ANSWER_TEXT_SIZE], name[PCS_ANSWER_TEXT_SIZE];

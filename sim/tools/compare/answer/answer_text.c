@@ -1,7 +1,8 @@
 /*
- * The answer for a terminal.
+ * The answer as text: the words for its figures, and all of it for a terminal.
  */
 #include <math.h>
+#include <stdarg.h>
 #include <string.h>
 
 #include "analysis/time_text.h"
@@ -36,15 +37,46 @@ struct pcs_time_unit pcs_answer_time_unit(const struct pcs_answer *answer)
     return unit;
 }
 
+void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)
+{
+    va_list arguments;
+
+    va_start(arguments, format);
+    vsnprintf(text, PCS_ANSWER_TEXT_SIZE, format, arguments);
+    va_end(arguments);
+}
+
+void pcs_answer_put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE])
+{
+    if (more >= 1)
+        pcs_answer_put(text, "%.1f times the samples per hour", 1 + more);
+    else
+        pcs_answer_put(text, "%.0f %% more samples per hour", 100 * more);
+}
+
+void pcs_answer_put_row_gain(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
+{
+    const struct pcs_estimate *gain = &rule->more_samples;
+
+    if (!pcs_answer_has_range(rule))
+        pcs_answer_put_gain(gain->mean, text);
+    else if (gain->high >= 1)
+        pcs_answer_put(text, "%.1f to %.1f times the samples per hour", 1 + gain->low,
+                       1 + gain->high);
+    else
+        pcs_answer_put(text, "%ld to %.0f %% more samples per hour", lround(100 * gain->low),
+                       100 * gain->high);
+}
+
 void pcs_answer_gain_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
 {
     const double percent = round(100 * rule->more_samples.mean);
 
     if (pcs_answer_has_range(rule))
-        snprintf(text, PCS_ANSWER_TEXT_SIZE, "%+ld to %+.0f %%",
-                 lround(100 * rule->more_samples.low), 100 * rule->more_samples.high);
+        pcs_answer_put(text, "%+ld to %+.0f %%", lround(100 * rule->more_samples.low),
+                       100 * rule->more_samples.high);
     else
-        snprintf(text, PCS_ANSWER_TEXT_SIZE, percent != 0 ? "%+.0f %%" : "0 %%", percent);
+        pcs_answer_put(text, percent != 0 ? "%+.0f %%" : "0 %%", percent);
 }
 
 void pcs_answer_late_text(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
@@ -52,10 +84,10 @@ void pcs_answer_late_text(const struct pcs_answer_rule *rule, char text[PCS_ANSW
     const double steps = rule->late_by_steps;
 
     if (isnan(steps))
-        snprintf(text, PCS_ANSWER_TEXT_SIZE, rule->never > 0 ? "never" : "-");
+        pcs_answer_put(text, rule->never > 0 ? "never" : "-");
     else
-        snprintf(text, PCS_ANSWER_TEXT_SIZE, steps < 9.95 ? "%.2g step%s" : "%.0f step%s", steps,
-                 fabs(steps - 1) < 0.05 ? "" : "s");
+        pcs_answer_put(text, steps < 9.95 ? "%.2g step%s" : "%.0f step%s", steps,
+                       fabs(steps - 1) < 0.05 ? "" : "s");
 }
 
 /* A long label gets a line of its own, because cutting it could make two rows look alike. */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "analysis/figure_text.h"
-#include "sim/tools/compare/answer/wording.h"
+#include "sim/tools/compare/answer/answer.h"
 #include "sim/tools/compare/culprits/slow_text.h"
 
 /* Ranks that wait for less of a step leave a rule little to gain. */

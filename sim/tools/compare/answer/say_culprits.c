@@ -6,7 +6,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/base/text/allocate.h"
-#include "sim/tools/compare/answer/wording.h"
+#include "sim/tools/compare/answer/answer.h"
 #include "sim/tools/compare/culprits/slow_text.h"
 
 static void add_culprits(struct pcs_string *out, const struct pcs_answer *answer,

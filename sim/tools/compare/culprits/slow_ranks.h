@@ -1,15 +1,33 @@
 /*
  * The ranks and nodes whose repair would save time beyond chance. sim/tools/compare/README.md
- * has the method: excess.h tests for chance, and repair.h finds the times after a repair.
+ * has the method: excess.h tests for chance, and repair.c finds the times after a repair.
  */
 #ifndef PCS_COMPARE_CULPRITS_SLOW_RANKS_H
 #define PCS_COMPARE_CULPRITS_SLOW_RANKS_H
 
-#include "sim/tools/compare/culprits/repair.h"
+#include <stdint.h>
+
+#include "sim/tools/compare/culprits/excess.h"
 
 /** Nobody is named unless the repair makes waiting for all faster by this share, or they set the
  *  pace. */
 #define PCS_REPAIR_GAIN_MIN 0.03
+
+/** A slow rank, or consecutive ranks that are slow together. */
+struct pcs_culprit {
+    size_t first, ranks;
+
+    /* What a repair finds: */
+    bool *is_slow; /**< [step]; the caller provides it. NULL stands for a known slow host. */
+    size_t slow_steps;
+    bool has_pattern; /**< removing one factor or time from those steps repairs it */
+    double factor;    /**< how many times as long as the others it takes in those steps */
+    double excess_s;  /**< the time that the repair takes from one of its ranks, in all steps */
+};
+
+/** @param culprits  in the order of their ranks; at least one rank is not among them
+ *  @return the repaired times in the order of @p times, to free(); NULL when there is no memory */
+double *pcs_repair(const struct pcs_step_times *times, struct pcs_culprit *culprits, size_t n);
 
 struct pcs_slow_ranks {
     size_t ranks, steps;
@@ -64,5 +82,16 @@ bool pcs_slow_ranks_are_consecutive(const struct pcs_slow_ranks *slow);
 /** @return whether they could be a pipeline stage: at least a quarter of all ranks, consecutive,
  *          alike, and slow in nearly all steps */
 bool pcs_slow_ranks_are_group(const struct pcs_slow_ranks *slow);
+
+struct pcs_stages {
+    int n;               /**< the fewest stages that explain the times; 0 if there is no pattern */
+    bool is_interleaved; /**< rank r is in stage r mod n; otherwise stages are consecutive ranks */
+    int heaviest;        /**< the stage that takes longest */
+    bool has_outlier;    /**< some rank is clearly slower than the heaviest stage */
+};
+
+/** @param times  of rank r in step t at [r * steps + t]. @return 0, or -1 when there is no memory
+ */
+int pcs_stages_find(const double *times, int ranks, uint32_t steps, struct pcs_stages *stages);
 
 #endif

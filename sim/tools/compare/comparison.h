@@ -100,8 +100,6 @@ struct pcs_comparison {
     double *times; /**< of its log, at [rank * steps + step] */
     struct pcs_slow_ranks slow;
     struct pcs_stages stages;
-    bool suspects_stages;
-    double causes[PCS_CAUSES];    /**< of the waiting between replicas */
     struct pcs_step_log repaired; /**< the latest log without its slow ranks */
     struct pcs_rounds_calibration *repaired_calibration;
     /** The slow ranks are slow in their work, so a repair leaves their delays. */
@@ -194,7 +192,8 @@ enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_e
 enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_compare_tasks tasks,
                                           struct pcs_error *error);
 
-/** Find the slow ranks, stages and causes in the first variant. @return 0, or -1 without memory */
+/** Find the slow ranks and stages in the first variant, and give the answer the causes of the
+ *  waiting between replicas. @return 0, or -1 without memory */
 int pcs_compare_diagnose(struct pcs_comparison *c);
 
 /** Set `repaired` from a log of the job. @return 0, or -1 without memory */

@@ -2,7 +2,6 @@
  * From the simulations to the answer.
  */
 #include <math.h>
-#include <string.h>
 
 #include "sim/tools/compare/comparison.h"
 
@@ -152,7 +151,6 @@ static void complete_causes(struct pcs_comparison *c)
     const double between_s = (mean->slowest_s - mean->mean_s) * log->steps;
     double *shares = c->answer.causes, inside_s = 0;
 
-    memcpy(shares, c->causes, sizeof c->causes);
     for (const struct pcs_log_step *at = log->at; at < log->at + log->steps; at++)
         inside_s += at->balance < 1 - 1e-9 ? at->load.mean_s * (1 - at->balance) : 0;
     for (int i = 0; inside_s > 0 && i < PCS_CAUSES; i++)
@@ -170,19 +168,17 @@ void pcs_compare_begin_answer(struct pcs_comparison *c)
                                     ? "# experimental with hybrid sharding"
                                     : "# not with ZeRO or FSDP";
 
-    *answer = (struct pcs_answer){
-        .ranks = c->job.replicas,
-        .has_replicas = c->job.rules[0].scenario.replica_gpus > 1,
-        .code_comment = c->job.import->is_mpi ? "/* for pcoll_open() */" : torch_comment,
-        .suspects_stages = c->suspects_stages,
-        .memory_proviso =
-            c->job.assumes_gradient ? " with the assumed gradient size (see --gradient)" : "",
-        .lacks_compute = *pcs_compare_missing_compute(c->job.request),
-        .no_rule = c->job.no_rule,
-        .names = c->job.names.items,
-        .times = c->times,
-        .times_ranks = c->first.log.ranks,
-        .times_steps = c->first.log.steps};
+    answer->ranks = c->job.replicas;
+    answer->has_replicas = c->job.rules[0].scenario.replica_gpus > 1;
+    answer->code_comment = c->job.import->is_mpi ? "/* for pcoll_open() */" : torch_comment;
+    answer->memory_proviso =
+        c->job.assumes_gradient ? " with the assumed gradient size (see --gradient)" : "";
+    answer->lacks_compute = *pcs_compare_missing_compute(c->job.request);
+    answer->no_rule = c->job.no_rule;
+    answer->names = c->job.names.items;
+    answer->times = c->times;
+    answer->times_ranks = c->first.log.ranks;
+    answer->times_steps = c->first.log.steps;
     complete_causes(c);
     pcs_compare_fill_rows(c, PCS_AS_MEASURED, answer);
 }

@@ -71,7 +71,7 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
         return -1;
     const bool is_typical = stages->n > 0 && !stages->has_outlier &&
                             (stages->n <= FEW_STAGES || stages->heaviest == stages->n - 1);
-    c->suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && steady > 0);
+    c->answer.suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && steady > 0);
     return 0;
 }
 
@@ -103,11 +103,11 @@ static int find_causes(struct pcs_comparison *c, const double *repaired_s)
 
     if (rc == 0)
         rc = log->job_ranks > log->ranks
-                 ? split_copies(&healthy, c->causes)
-                 : pcs_causes_split(repaired_s, log->ranks, log->steps, c->causes);
+                 ? split_copies(&healthy, c->answer.causes)
+                 : pcs_causes_split(repaired_s, log->ranks, log->steps, c->answer.causes);
     for (int i = 0; i < PCS_CAUSES; i++)
-        c->causes[i] *= left;
-    c->causes[PCS_CAUSE_SLOW_RANKS] += 1 - left;
+        c->answer.causes[i] *= left;
+    c->answer.causes[PCS_CAUSE_SLOW_RANKS] += 1 - left;
     return rc;
 }
 

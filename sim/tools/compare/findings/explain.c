@@ -201,43 +201,44 @@ static void explain_times(struct pcs_comparison *c)
         pcs_words_add(words, "Interval: a single simulation does not show the effect of chance.");
 }
 
-/* @param steps  that are simulated per seed */
-static void explain_traces(const struct pcs_compare_job *job, uint32_t steps,
-                           struct pcs_words *assumptions)
+static void explain_traces(struct pcs_comparison *c)
 {
-    const uint32_t trace_steps = pcs_compare_copied_steps(job, PCS_COPIES_ALIGNED);
+    const uint32_t steps = c->first.log.steps,
+                   trace_steps = pcs_compare_copied_steps(&c->job, PCS_COPIES_ALIGNED);
 
     if (trace_steps > 0)
-        pcs_words_add(assumptions,
+        pcs_words_add(&c->assumptions,
                       "Further ranks: they repeat a trace's deviations from other steps (copies: "
                       "aligned). Steps that are slow everywhere, such as checkpoints, stay in "
                       "place, and the recurring pauses of a single rank are not copied.");
     if (trace_steps > steps)
-        pcs_words_add(assumptions,
+        pcs_words_add(&c->assumptions,
                       "Steps of the trace: the first %u of %u are simulated. Later steps only "
                       "supply deviations for the further ranks.",
                       steps, trace_steps);
-    if (pcs_compare_copied_steps(job, PCS_COPIES_SHIFTED) > 0)
-        pcs_words_add(assumptions,
+    if (pcs_compare_copied_steps(&c->job, PCS_COPIES_SHIFTED) > 0)
+        pcs_words_add(&c->assumptions,
                       "Shifted copies: further ranks replay a trace from random steps, as the "
                       "scenario asks (copies: shifted). Steps that are slow everywhere, such as "
                       "checkpoints, then act as stragglers, which overstates the gain.");
 }
 
-static void explain_selections(const struct pcs_compare_job *job, struct pcs_words *assumptions,
-                               struct pcs_words *warnings)
+static void explain_selections(struct pcs_comparison *c)
 {
+    const struct pcs_compare_job *job = &c->job;
+
     if (pcs_compare_is_measured(job))
         return;
-    pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1, warnings);
+    pcs_scenario_note_selections(&job->source, job->run_steps > 0 ? job->run_steps : 1,
+                                 &c->warnings);
     if (job->added_steps > 0)
-        pcs_words_add(warnings,
+        pcs_words_add(&c->warnings,
                       "the gain depends on the length of the run, and it holds for %" PRIu32
                       " steps instead of the scenario's %" PRIu32 ", because all ranks wait only "
                       "once in %d steps; `pcollsim sweep` runs any length",
                       job->run_steps, job->run_steps - job->added_steps, PCS_RULE_SYNC_PERIOD);
     if (job->run_steps > 0)
-        pcs_words_add(assumptions,
+        pcs_words_add(&c->assumptions,
                       "Selected steps: the gain holds for a run of %" PRIu32 " steps, counted from "
                       "step 0 without a warm-up. Each rule runs on to the next step in which all "
                       "ranks wait, usually a multiple of %d.",
@@ -286,8 +287,8 @@ void pcs_compare_explain(struct pcs_comparison *c)
     for (int i = 0; i < c->job.merged_rules.items_n; i++)
         pcs_words_add(&c->warnings, "%s", c->job.merged_rules.items[i]);
     explain_times(c);
-    explain_traces(&c->job, c->first.log.steps, &c->assumptions);
-    explain_selections(&c->job, &c->assumptions, &c->warnings);
+    explain_traces(c);
+    explain_selections(c);
     explain_communication(c);
     if (pcs_compare_has_barriers(&c->job))
         pcs_words_add(&c->assumptions,

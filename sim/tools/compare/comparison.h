@@ -164,8 +164,8 @@ static inline struct pcs_trial pcs_compare_trial(const struct pcs_comparison *c,
                               .calibration = c->plans[rule].calibration};
 }
 
-/** Choose the machines that need no validity test and the number of variants, or refuse the work.
- */
+/** Read the job, and choose the machines that need no validity test and the number of variants, or
+ *  refuse the work. */
 enum pcs_status pcs_compare_plan(struct pcs_comparison *c, struct pcs_error *error);
 
 /** @return how many steps of a variant are simulated */

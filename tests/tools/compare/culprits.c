@@ -33,7 +33,7 @@ static bool names_the_faulty(const struct pcs_comparison *c, const struct random
         if (job->is_faulty[r] != (pcs_slow_ranks_culprit_of(&c->slow, r) != NULL))
             return false;
     struct pcs_string names = {};
-    pcs_slow_text_add_names(&names, &c->slow, &(struct pcs_rank_names){"rank", c->answer.names});
+    pcs_slow_text_add_names(&names, &c->slow, (struct pcs_rank_names){"rank", c->answer.names});
     const bool is_named = strstr(pcs_string_text(&c->answer.headline), names.bytes) ||
                           strstr(pcs_string_text(&c->answer.repair), names.bytes);
     pcs_string_fini(&names);

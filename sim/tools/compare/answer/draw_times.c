@@ -18,6 +18,7 @@
 struct plot {
     const struct pcs_answer *answer;
     bool is_narrow;
+    const char *slowest_label;
     double left, right, bottom; /**< of the area with dots */
     double low_s, high_s;       /**< times at its bottom and top */
     double mean_s, slowest_s;   /**< mean of all, and of the slowest of each step */
@@ -112,11 +113,6 @@ static void draw_line(FILE *out, const struct plot *plot, double time_s, const c
             y_of(plot, time_s), plot->right);
 }
 
-static const char *slowest_label(const struct plot *plot)
-{
-    return plot->is_narrow ? "slowest" : "slowest of a step";
-}
-
 static struct pcs_label mean_label(const struct plot *plot, double mean_s)
 {
     const struct pcs_time_unit unit = pcs_time_unit(plot->slowest_s);
@@ -141,7 +137,7 @@ static void lay_out(struct plot *plot)
     plot->high_s = plot->last_mark * plot->mark_s;
     pcs_time_text(&plot->unit, plot->high_s, text);
     plot->left = fmax(plot->left, pcs_label_width(text, "small") + MARGIN_GAP);
-    const double means = fmax(pcs_label_width(slowest_label(plot), "strong"),
+    const double means = fmax(pcs_label_width(plot->slowest_label, "strong"),
                               pcs_label_width(mean_label(plot, plot->slowest_s).text, ""));
     const int width = plot->is_narrow ? PCS_DRAWING_NARROW : PCS_DRAWING_WIDE;
     plot->right = fmin(plot->right, width - means - MARGIN_GAP);
@@ -199,7 +195,7 @@ static void draw_means(FILE *out, const struct plot *plot)
     const double lowest = plot->bottom + 10;
     const double y = fmin(y_of(plot, plot->slowest_s) - 3, lowest - MEANS_DISTANCE);
 
-    draw_mean(out, plot, plot->slowest_s, y, "line slowest", slowest_label(plot));
+    draw_mean(out, plot, plot->slowest_s, y, "line slowest", plot->slowest_label);
     draw_mean(out, plot, plot->mean_s, fmax(y_of(plot, plot->mean_s) - 3, y + MEANS_DISTANCE),
               "line", plot->is_narrow ? "all" : "all ranks");
 }
@@ -208,6 +204,7 @@ static void draw(FILE *out, const struct pcs_answer *answer, bool is_narrow)
 {
     struct plot plot = {.answer = answer,
                         .is_narrow = is_narrow,
+                        .slowest_label = is_narrow ? "slowest" : "slowest of a step",
                         .left = is_narrow ? 44 : 54,
                         .right = is_narrow ? 284 : 890,
                         .bottom = is_narrow ? 266 : 296};

@@ -9,18 +9,9 @@
 #include "sim/tools/compare/answer/answer.h"
 #include "sim/tools/compare/culprits/slow_text.h"
 
-static void add_culprits(struct pcs_string *out, const struct pcs_answer *answer,
-                         const struct pcs_slow_ranks *slow)
+static struct pcs_rank_names names_of(const struct pcs_answer *answer)
 {
-    pcs_slow_text_add_names(out, slow,
-                            &(struct pcs_rank_names){pcs_answer_unit(answer), answer->names});
-}
-
-static void describe_culprits(struct pcs_string *out, const struct pcs_answer *answer,
-                              const struct pcs_slow_ranks *slow)
-{
-    pcs_slow_text_describe(out, slow,
-                           &(struct pcs_rank_names){pcs_answer_unit(answer), answer->names});
+    return (struct pcs_rank_names){pcs_answer_unit(answer), answer->names};
 }
 
 /* ---- the advice ------------------------------------------------------------------------------ */
@@ -37,7 +28,7 @@ static bool does_skipping_help(const struct pcs_answer *answer, double gain)
 static void say_stage(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
 {
     pcs_string_add(&answer->headline, "Even out ");
-    add_culprits(&answer->headline, answer, slow);
+    pcs_slow_text_add_names(&answer->headline, slow, names_of(answer));
     pcs_string_add(&answer->headline, ": at most %s", answer->emphasis);
     pcs_string_add(&answer->price, "They always take ");
     pcs_slow_text_add_factor(&answer->price, slow);
@@ -60,10 +51,10 @@ void pcs_answer_say_repair(struct pcs_answer *answer, const struct pcs_slow_rank
         return;
     }
     pcs_string_add(&answer->headline, "Fix ");
-    add_culprits(&answer->headline, answer, slow);
+    pcs_slow_text_add_names(&answer->headline, slow, names_of(answer));
     pcs_string_add(&answer->headline, "%s: %s",
                    answer->has_replicas ? "" : pcs_slow_text_node(slow), answer->emphasis);
-    describe_culprits(&answer->price, answer, slow);
+    pcs_slow_text_describe(&answer->price, slow, names_of(answer));
     if (pcs_slow_ranks_count_steady(slow) == slow->n && does_skipping_help(answer, gain))
         pcs_string_add(&answer->price,
                        slow->n == 1 ? " If it skips steps, %.0f %% of its data count."
@@ -86,7 +77,7 @@ static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ra
     else
         pcs_answer_put_gain(answer->repair_gain, gain);
     pcs_string_add(out, answer->suspects_stages ? "If " : "Fixing ");
-    add_culprits(out, answer, slow);
+    pcs_slow_text_add_names(out, slow, names_of(answer));
     if (answer->suspects_stages) {
         pcs_string_add(out, " are slower machines, their repair gives %s.", gain);
         return;
@@ -95,7 +86,7 @@ static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ra
         pcs_string_add(out, " gives %s without late gradients. ", gain);
     else
         pcs_string_add(out, " would let the rules gain more. ");
-    describe_culprits(out, answer, slow);
+    pcs_slow_text_describe(out, slow, names_of(answer));
 }
 
 /* ---- the slowest ranks ----------------------------------------------------------------------- */
@@ -169,11 +160,11 @@ void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ran
         return;
     }
     const bool is_steady = pcs_slow_ranks_count_steady(slow) == slow->n;
-    add_culprits(&answer->slowest, answer, slow);
+    pcs_slow_text_add_names(&answer->slowest, slow, names_of(answer));
     const char *names = pcs_string_text(&answer->slowest);
     pcs_string_set(&answer->slowest, "%c%s %s slow %s", toupper((unsigned char)*names), names + 1,
                    slow->n == 1 ? "is" : "are", is_steady ? "throughout" : "part of the time");
-    describe_culprits(&answer->slowest_why, answer, slow);
+    pcs_slow_text_describe(&answer->slowest_why, slow, names_of(answer));
     if (answer->suspects_stages)
         pcs_string_add(&answer->slowest_why,
                        " That is another stage of a pipeline, or slower machines.");

@@ -15,7 +15,7 @@ struct pcs_rank_names {
 
 /** Append "rank 3", "ranks 32 to 63", "ranks 3, 7 and 9", or "ranks 3, 7 and 5 more". */
 void pcs_slow_text_add_names(struct pcs_string *out, const struct pcs_slow_ranks *slow,
-                             const struct pcs_rank_names *names);
+                             struct pcs_rank_names names);
 
 /** @return " (one node)" or " (probably one node)" if that is what they are, or else "" */
 const char *pcs_slow_text_node(const struct pcs_slow_ranks *slow);
@@ -25,7 +25,7 @@ void pcs_slow_text_add_factor(struct pcs_string *out, const struct pcs_slow_rank
 
 /** Append sentences on how slow they are and when, such as "It always takes 2.0 times as long." */
 void pcs_slow_text_describe(struct pcs_string *out, const struct pcs_slow_ranks *slow,
-                            const struct pcs_rank_names *names);
+                            struct pcs_rank_names names);
 
 /** @return the ending of an ordinal number, such as "nd" for 22 */
 const char *pcs_ordinal_ending(size_t n);

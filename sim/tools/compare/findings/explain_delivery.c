@@ -83,10 +83,13 @@ static void explain_trainer(struct pcs_comparison *c)
                       100 * share);
 }
 
-static void explain_advised_rule(struct pcs_comparison *c)
+void pcs_compare_explain_delivery(struct pcs_comparison *c)
 {
     const int chosen = c->answer.chosen;
 
+    explain_displaced_rule(c);
+    if (chosen <= 0 || c->answer.rules[chosen].role != PCS_ROLE_RULE)
+        return;
     if (!*c->answer.rules[chosen].code) {
         c->answer.runner = pcs_compare_name_runner(&c->job, chosen);
         return;
@@ -102,11 +105,4 @@ static void explain_advised_rule(struct pcs_comparison *c)
     if (pcs_compare_needs_nccl(c))
         c->answer.runner =
             "The NCCL path has never run on a GPU, and can deadlock beside other NCCL calls.";
-}
-
-void pcs_compare_explain_delivery(struct pcs_comparison *c)
-{
-    explain_displaced_rule(c);
-    if (c->answer.chosen > 0 && c->answer.rules[c->answer.chosen].role == PCS_ROLE_RULE)
-        explain_advised_rule(c);
 }

@@ -103,33 +103,29 @@ static void put_attach(const struct pcs_compare_job *job, const char *name, bool
                    adds_holding ? " overlap=false" : "", backend);
 }
 
-static void put_averager(const struct pcs_scenario *s, struct pcs_string *out)
+/* The averager alone would leave DDP's allreduce of the gradients in place. */
+static void put_weight_averaging(const struct pcs_scenario *s, struct pcs_string *out)
 {
     const struct pcs_levels *levels = &s->collective.levels;
 
+    pcs_string_add(out, "from torch.distributed.optim import PostLocalSGDOptimizer\n");
     if (levels->n == 0) {
         pcs_string_add(out,
                        "from torch.distributed.algorithms.model_averaging import averagers\n"
                        "averager = averagers.PeriodicModelAverager(period=%u, warmup_steps=0)\n",
                        pcs_round_steps(&s->collective));
-        return;
+    } else {
+        pcs_string_add(
+            out,
+            "from collections import OrderedDict\n"
+            "from torch.distributed.algorithms.model_averaging.hierarchical_model_averager \\\n"
+            "    import HierarchicalModelAverager\n"
+            "averager = HierarchicalModelAverager(period_group_size_dict=OrderedDict([");
+        for (int i = 0; i < levels->n; i++)
+            pcs_string_add(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
+                           pcs_group_size(s, levels->at[i].period - 1));
+        pcs_string_add(out, "]), warmup_steps=0)\n");
     }
-    pcs_string_add(
-        out, "from collections import OrderedDict\n"
-             "from torch.distributed.algorithms.model_averaging.hierarchical_model_averager \\\n"
-             "    import HierarchicalModelAverager\n"
-             "averager = HierarchicalModelAverager(period_group_size_dict=OrderedDict([");
-    for (int i = 0; i < levels->n; i++)
-        pcs_string_add(out, "%s(%u, %d)", i > 0 ? ", " : "", levels->at[i].period,
-                       pcs_group_size(s, levels->at[i].period - 1));
-    pcs_string_add(out, "]), warmup_steps=0)\n");
-}
-
-/* The averager alone would leave DDP's allreduce of the gradients in place. */
-static void put_weight_averaging(const struct pcs_scenario *s, struct pcs_string *out)
-{
-    pcs_string_add(out, "from torch.distributed.optim import PostLocalSGDOptimizer\n");
-    put_averager(s, out);
     pcs_string_add(out, "optimizer = PostLocalSGDOptimizer(optimizer, averager)\n"
                         "model.require_backward_grad_sync = False");
 }

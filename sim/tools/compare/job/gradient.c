@@ -153,25 +153,19 @@ static double estimate_allreduce(struct pcs_scenario whole)
     return pcs_rounds_allreduce_s(&whole);
 }
 
-static int refuse_zeros(const struct pcs_compare_request *request, struct pcs_error *error)
-{
-    const char *cure = pcs_compare_missing_compute(request);
-
-    return pcs_error_set(error, "%s: all times are 0; expected compute times%s%s", request->name,
-                         *cure ? ". " : "", cure);
-}
-
 int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error)
 {
     const struct pcs_compare_request *request = job->request;
     const struct pcs_layers *layers = job->import->layers;
+    const char *cure = pcs_compare_missing_compute(request);
 
     if (request->no_overlap && request->buckets > 1)
         return pcs_error_set(error, "--no-overlap sends the gradient whole; expected no --buckets");
     if (find_mean_step(job, &job->mean_step_s, error) < 0)
         return -1;
     if (pcs_compare_is_measured(job) && !(job->mean_step_s > 0))
-        return refuse_zeros(request, error);
+        return pcs_error_set(error, "%s: all times are 0; expected compute times%s%s",
+                             request->name, *cure ? ". " : "", cure);
     job->gradient_bytes = job->sync.collective.bytes;
     job->allreduce_s = estimate_allreduce(job->sync);
     if (isnan(job->allreduce_s) && job->sync.platform.model != PCS_PLATFORM_FILE)

@@ -2,7 +2,6 @@
  * Runs every rule on every variant of the compute times, one variant after the other.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <sys/param.h>
 
 #include "sim/base/text/allocate.h"

@@ -250,10 +250,10 @@ static inline struct pcs_answer_prediction pcs_answer_predict(const struct pcs_a
 void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/** Write "30 % more samples per hour". */
-void pcs_answer_put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE]);
+/** Write "30 % more steps" or "2.5 times the steps", if @p what is "steps". */
+void pcs_answer_put_more(double more, const char *what, char text[PCS_ANSWER_TEXT_SIZE]);
 
-/** Write the same for a row, or "15 to 52 % more samples per hour". */
+/** Write the same for a row's samples, or "15 to 52 % more samples per hour". */
 void pcs_answer_put_row_gain(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE]);
 
 /** Write the headline and the price of an answer that advises a repair.

@@ -46,12 +46,12 @@ void pcs_answer_put(char text[PCS_ANSWER_TEXT_SIZE], const char *format, ...)
     va_end(arguments);
 }
 
-void pcs_answer_put_gain(double more, char text[PCS_ANSWER_TEXT_SIZE])
+void pcs_answer_put_more(double more, const char *what, char text[PCS_ANSWER_TEXT_SIZE])
 {
     if (more >= 1)
-        pcs_answer_put(text, "%.1f times the samples per hour", 1 + more);
+        pcs_answer_put(text, "%.1f times the %s", 1 + more, what);
     else
-        pcs_answer_put(text, "%.0f %% more samples per hour", 100 * more);
+        pcs_answer_put(text, "%.0f %% more %s", 100 * more, what);
 }
 
 void pcs_answer_put_row_gain(const struct pcs_answer_rule *rule, char text[PCS_ANSWER_TEXT_SIZE])
@@ -59,7 +59,7 @@ void pcs_answer_put_row_gain(const struct pcs_answer_rule *rule, char text[PCS_A
     const struct pcs_estimate *gain = &rule->more_samples;
 
     if (!pcs_answer_has_range(rule))
-        pcs_answer_put_gain(gain->mean, text);
+        pcs_answer_put_more(gain->mean, "samples per hour", text);
     else if (gain->high >= 1)
         pcs_answer_put(text, "%.1f to %.1f times the samples per hour", 1 + gain->low,
                        1 + gain->high);

@@ -148,10 +148,7 @@ static void say_gain(struct pcs_answer *answer)
                    answer->emphasis);
     say_price(rule, &answer->price);
     add_memory(rule, answer);
-    if (more >= 1)
-        pcs_answer_put(steps, "%.1f times the steps", 1 + more);
-    else
-        pcs_answer_put(steps, "%.0f %% more steps", 100 * more);
+    pcs_answer_put_more(more, "steps", steps);
     pcs_answer_put(answer->turns,
                    is_cautious ? "It pays if training then needs less than %s to learn the same."
                                : "The gain depends on how the model learns: it is gone at %s.",
@@ -188,7 +185,7 @@ static void say_keep_waiting(struct pcs_answer *answer)
 
     pcs_answer_put(answer->emphasis, "Keep waiting for all");
     if (balanced >= 0 && answer->rules[balanced].more_samples.mean >= PCS_ANSWER_GAIN_MIN) {
-        pcs_answer_put_gain(most_gain(&answer->rules[balanced]), gain);
+        pcs_answer_put_more(most_gain(&answer->rules[balanced]), "samples per hour", gain);
         pcs_answer_put(answer->turns, "Balancing the work would give up to %s.", gain);
     }
     if (answer->no_rule) {

@@ -75,7 +75,7 @@ static void say_other_repair(struct pcs_answer *answer, const struct pcs_slow_ra
     if (evened >= 0)
         pcs_answer_put_row_gain(&answer->rules[evened], gain);
     else
-        pcs_answer_put_gain(answer->repair_gain, gain);
+        pcs_answer_put_more(answer->repair_gain, "samples per hour", gain);
     pcs_string_add(out, answer->suspects_stages ? "If " : "Fixing ");
     pcs_slow_text_add_names(out, slow, names_of(answer));
     if (answer->suspects_stages) {

@@ -96,15 +96,14 @@ int pcs_compare_set_gradient(struct pcs_compare_job *job, struct pcs_error *erro
 
 /* ---- buckets --------------------------------------------------------------------------------- */
 
-static int find_mean_step(const struct pcs_compare_job *job, double *mean_s,
-                          struct pcs_error *error)
+static int find_mean_step(struct pcs_compare_job *job, struct pcs_error *error)
 {
     struct pcs_scenario source = job->source;
-    struct pcs_rounds_work work;
+    [[gnu::cleanup(pcs_rounds_work_fini)]] struct pcs_rounds_work work = {};
 
     if (pcs_compare_is_measured(job)) {
         const int ranks = job->layout.sizes[PCS_AXIS_DP] * pcs_job_layout_members(&job->layout);
-        *mean_s =
+        job->mean_step_s =
             pcs_step_load_of(job->measured.work_s, (size_t)ranks * job->measured.steps).mean_s;
         return 0;
     }
@@ -112,9 +111,8 @@ static int find_mean_step(const struct pcs_compare_job *job, double *mean_s,
     if (pcs_rounds_work_draw(&source, NULL, &work, error) != PCS_OK)
         return -1;
     const size_t n = (size_t)source.ranks * source.steps;
-    *mean_s = pcs_step_load_of(work.work_s, n).mean_s +
-              (work.delay_s ? pcs_step_load_of(work.delay_s, n).mean_s : 0);
-    pcs_rounds_work_fini(&work);
+    job->mean_step_s = pcs_step_load_of(work.work_s, n).mean_s +
+                       (work.delay_s ? pcs_step_load_of(work.delay_s, n).mean_s : 0);
     return 0;
 }
 
@@ -161,7 +159,7 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
 
     if (request->no_overlap && request->buckets > 1)
         return pcs_error_set(error, "--no-overlap sends the gradient whole; expected no --buckets");
-    if (find_mean_step(job, &job->mean_step_s, error) < 0)
+    if (find_mean_step(job, error) < 0)
         return -1;
     if (pcs_compare_is_measured(job) && !(job->mean_step_s > 0))
         return pcs_error_set(error, "%s: all times are 0; expected compute times%s%s",

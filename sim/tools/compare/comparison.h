@@ -12,7 +12,6 @@
 
 #include "sim/base/system/memory.h"
 #include "sim/tools/compare/job/delivery.h"
-#include "sim/tools/compare/steps/profile.h"
 #include "sim/tools/compare/trials/recorded_network.h"
 #include "sim/tools/compare/trials/variant.h"
 

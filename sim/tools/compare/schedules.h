@@ -6,7 +6,6 @@
 #define PCS_COMPARE_SCHEDULES_H
 
 #include "sim/tools/compare/comparison.h"
-#include "sim/tools/compare/trials/input_files.h"
 
 #define PCS_SCHEDULES_INDEX "index.csv"
 

@@ -1,9 +1,12 @@
-#include "sim/tools/compare/steps/profile.h"
-
+/*
+ * The load of each step, summed over the seeds. What stands out in it is not one seed's chance.
+ */
 #include <math.h>
 #include <stdlib.h>
 
 #include <gsl/gsl_statistics_double.h>
+
+#include "sim/tools/compare/steps/step_log.h"
 
 /* A step that holds more of the waiting than this makes the answer. */
 #define WORST_SHARE 0.5

@@ -1,11 +1,14 @@
-#include "sim/tools/compare/trials/input_files.h"
-
+/*
+ * The tables that a comparison holds in memory, as the files that a scenario can name. Another
+ * process needs them: smpirun's ranks, or a later `pcollsim run` of an exported scenario.
+ */
 #include <errno.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/tools/compare/trials/variant.h"
 #include "workloads/table.h"
 
 static int write_trace(const void *context, FILE *out)

@@ -115,4 +115,32 @@ enum pcs_status pcs_trial_run_segment(const struct pcs_trial *trial,
 enum pcs_status pcs_trial_run(const struct pcs_trial *trial, uint32_t steps, double *counted,
                               struct pcs_answer_sample *sample, struct pcs_error *error);
 
+/* ---- the tables as files --------------------------------------------------------------------- */
+
+/** The first line of these files and of exported scenarios, by which they are recognised. */
+#define PCS_COMPARE_FILE_MARK "# Written by pcollsim compare"
+
+#define PCS_INPUT_FILES_MAX 3
+
+struct pcs_input_file {
+    const char *purpose;                        /**< "times", "pauses" or "buckets" */
+    int (*write)(const void *table, FILE *out); /**< returns 0, or -1 with errno */
+    const void *table;
+    char **name; /**< the member of the scenario that must name the file */
+};
+
+/** Find the tables of @p scenario that have no file yet. @return their number */
+int pcs_input_files_find(struct pcs_scenario *scenario,
+                         struct pcs_input_file files[PCS_INPUT_FILES_MAX]);
+
+/**
+ * Write those tables to temporary files. Blocks.
+ *
+ * @param paths  receives their paths, which the scenario borrows; to be removed whatever the result
+ * @return 0, or -1 with @p error
+ */
+int pcs_input_files_create(struct pcs_scenario *scenario, struct pcs_words *paths,
+                           struct pcs_error *error);
+void pcs_input_files_remove(struct pcs_words *paths);
+
 #endif

@@ -5,6 +5,7 @@
 #include <math.h>
 
 #include "analysis/figure_text.h"
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
 
 /* A larger bound is mentioned if it adds this much to the gain. */
@@ -57,19 +58,13 @@ static void explain_displaced_rule(struct pcs_comparison *c)
         c->answer.rules[configured].more_samples.mean >= c->answer.rules[plain].more_samples.mean)
         return;
     pcs_figure_rough_bytes(c->answer.rules[plain].memory_bytes, memory);
-    if (pcs_compare_needs_bound(&c->job))
-        pcs_words_add(&c->remarks,
-                      "As shown, %s can take %s of memory per rank%s. As \"%s\" it gains %.1f %%.",
-                      c->job.rules[plain].name, memory, c->answer.memory_proviso,
-                      c->job.rules[configured].name,
-                      100 * c->answer.rules[configured].more_samples.mean);
-    else
-        pcs_words_add(
-            &c->remarks,
-            "As shown, %s assumes that stalls come before the backward pass. As \"%s\" it "
-            "gains %.1f %%.",
-            c->job.rules[plain].name, c->job.rules[configured].name,
-            100 * c->answer.rules[configured].more_samples.mean);
+    [[gnu::cleanup(pcs_free)]] char *risk =
+        pcs_compare_needs_bound(&c->job)
+            ? pcs_text_format("can take %s of memory per rank%s", memory, c->answer.memory_proviso)
+            : pcs_text_copy("assumes that stalls come before the backward pass");
+    pcs_words_add(&c->remarks, "As shown, %s %s. As \"%s\" it gains %.1f %%.",
+                  c->job.rules[plain].name, risk, c->job.rules[configured].name,
+                  100 * c->answer.rules[configured].more_samples.mean);
 }
 
 static void explain_trainer(struct pcs_comparison *c)

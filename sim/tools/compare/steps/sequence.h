@@ -1,14 +1,12 @@
 /*
  * The steps that the simulated job goes through: a log or a resample of it, repeated if it is short
  * and copied if the job is larger. Times are computed on demand, so a sequence is small.
+ * A short log is repeated up to PCS_COPIES_STEPS, so that it does not matter where it starts.
  */
 #ifndef PCS_COMPARE_SEQUENCE_H
 #define PCS_COMPARE_SEQUENCE_H
 
 #include "sim/tools/compare/steps/step_log.h"
-
-/** A short log is repeated up to this many steps, so that it does not matter where it starts. */
-#define PCS_SEQUENCE_STEPS PCS_COPIES_STEPS
 
 struct pcs_sequence_spec {
     uint64_t seed;

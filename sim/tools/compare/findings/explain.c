@@ -203,8 +203,8 @@ static void explain_times(struct pcs_comparison *c)
 
 static void explain_traces(struct pcs_comparison *c)
 {
-    const uint32_t steps = c->first.log.steps,
-                   trace_steps = pcs_compare_copied_steps(&c->job, PCS_COPIES_ALIGNED);
+    const uint32_t steps = c->first.log.steps;
+    const uint32_t trace_steps = pcs_compare_copied_steps(&c->job, PCS_COPIES_ALIGNED);
 
     if (trace_steps > 0)
         pcs_words_add(&c->assumptions,

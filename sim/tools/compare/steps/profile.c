@@ -17,23 +17,22 @@
 #define START_SHARE 0.02
 #define STANDARD_ERRORS 4
 
-/* @return the share of all waiting in the worst @p step; 0 unless that step makes the answer */
-static double find_decisive_step(const struct pcs_step_profile *profile, uint32_t *step)
+static void find_worst_step(struct pcs_step_profile *profile)
 {
     double worst_s = 0, sum_s = 0;
 
-    *step = 0;
+    profile->worst_step = 0;
     for (uint32_t t = 0; t < profile->steps; t++) {
         const double waiting_s = profile->loads[t].slowest_s - profile->loads[t].mean_s;
         sum_s += waiting_s;
         if (waiting_s > worst_s) {
             worst_s = waiting_s;
-            *step = t;
+            profile->worst_step = t;
         }
     }
-    if (profile->steps < WORST_STEPS_MIN || !(sum_s > ROUNDING * profile->loads[*step].mean_s))
-        return 0;
-    return worst_s > WORST_SHARE * sum_s ? worst_s / sum_s : 0;
+    const bool can_tell = profile->steps >= WORST_STEPS_MIN &&
+                          sum_s > ROUNDING * profile->loads[profile->worst_step].mean_s;
+    profile->worst_share = can_tell && worst_s > WORST_SHARE * sum_s ? worst_s / sum_s : 0;
 }
 
 int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log)
@@ -47,13 +46,8 @@ int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step
         profile->loads[t].slowest_s += log->at[t].load.slowest_s;
         profile->loads[t].mean_s += log->at[t].load.mean_s;
     }
-    profile->worst_share = find_decisive_step(profile, &profile->worst_step);
+    find_worst_step(profile);
     return 0;
-}
-
-void pcs_step_profile_fini(struct pcs_step_profile *profile)
-{
-    free(profile->loads);
 }
 
 /* @param first_s, rest_s  the same member of the first load of each part */

@@ -11,7 +11,6 @@
 #define PCS_COMPARE_COMPARISON_H
 
 #include "sim/base/system/memory.h"
-#include "sim/tools/compare/job/delivery.h"
 #include "sim/tools/compare/trials/recorded_network.h"
 #include "sim/tools/compare/trials/variant.h"
 

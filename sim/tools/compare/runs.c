@@ -97,16 +97,6 @@ static enum pcs_status run_rule(const struct pcs_comparison *c, int rule, struct
 
 /* ---- the balanced and the repaired job ------------------------------------------------------- */
 
-/* How long a round takes after the last arrival depends on which rank that is. */
-static enum pcs_status calibrate_repaired(struct pcs_comparison *c, struct pcs_trial trial,
-                                          struct pcs_error *error)
-{
-    if (!trial.calibration || c->repaired_calibration)
-        return PCS_OK;
-    trial.machine = PCS_ON_ROUNDS;
-    return pcs_trial_calibrate(&trial, pcs_compare_test_steps(c), &c->repaired_calibration, error);
-}
-
 /* Run the baseline on the steps of the trial's variant, but with the times of @p log. */
 static enum pcs_status replay(struct pcs_comparison *c, struct pcs_trial trial,
                               const struct pcs_step_log *log, bool is_balanced,
@@ -119,7 +109,12 @@ static enum pcs_status replay(struct pcs_comparison *c, struct pcs_trial trial,
     enum pcs_status status = pcs_variant_init(&changed, &c->job, log, &spec, error);
     trial.variant = &changed;
     if (status == PCS_OK && log == &c->repaired) {
-        status = calibrate_repaired(c, trial, error);
+        /* How long a round takes after the last arrival depends on which rank that is. */
+        struct pcs_trial on_rounds = trial;
+        on_rounds.machine = PCS_ON_ROUNDS;
+        if (trial.calibration && !c->repaired_calibration)
+            status = pcs_trial_calibrate(&on_rounds, pcs_compare_test_steps(c),
+                                         &c->repaired_calibration, error);
         trial.calibration = c->repaired_calibration;
     }
     return status == PCS_OK ? run_rule(c, 0, trial, NULL, sample, error) : status;

@@ -244,16 +244,6 @@ static void print_call(const char *code, const char *comment, FILE *out)
     pcs_terminal_print_verbatim(out, "%s%s%s\n", code, is_long ? "\n" : "  ", comment);
 }
 
-static void print_code(const struct pcs_answer *answer, FILE *out)
-{
-    const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
-
-    if (*rule->code)
-        print_call(rule->code, answer->code_comment, out);
-    else if (rule->role == PCS_ROLE_RULE)
-        fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
-}
-
 void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
 {
     double most = PCS_ANSWER_SCALE_MIN;
@@ -278,6 +268,8 @@ void pcs_answer_print(const struct pcs_answer *answer, bool is_utf8, FILE *out)
     print_wrapped("", pcs_string_text(&answer->job), out);
     if (answer->runner)
         print_wrapped("", answer->runner, out);
-    if (answer->chosen >= 0)
-        print_code(answer, out);
+    if (answer->chosen >= 0 && *answer->rules[answer->chosen].code)
+        print_call(answer->rules[answer->chosen].code, answer->code_comment, out);
+    else if (answer->chosen >= 0 && answer->rules[answer->chosen].role == PCS_ROLE_RULE)
+        fputs("ZeRO or FSDP across all replicas rules out not waiting.\n", out);
 }

@@ -125,29 +125,22 @@ static void say_price(const struct pcs_answer_rule *rule, struct pcs_string *tex
                        late_share, rule->late_by_steps);
 }
 
-static void add_memory(const struct pcs_answer_rule *rule, struct pcs_answer *answer)
-{
-    char memory[PCS_FIGURE_TEXT_SIZE];
-
-    if (!(rule->memory_bytes > 0))
-        return;
-    pcs_figure_rough_bytes(rule->memory_bytes, memory);
-    pcs_string_add(&answer->price, " Memory: up to %s%s.", memory, answer->memory_proviso);
-}
-
 static void say_gain(struct pcs_answer *answer)
 {
     const struct pcs_answer_rule *rule = &answer->rules[answer->chosen];
     const bool is_cautious = pcs_answer_is_cautious(rule);
     const double more = pcs_answer_has_range(rule) ? rule->more_steps.low : rule->more_steps.mean;
-    char steps[PCS_ANSWER_TEXT_SIZE];
+    char steps[PCS_ANSWER_TEXT_SIZE], memory[PCS_FIGURE_TEXT_SIZE];
 
     add_deed(answer, &answer->headline);
     pcs_answer_put_row_gain(rule, answer->emphasis);
     pcs_string_add(&answer->headline, " %s %s", is_cautious ? "gives" : "may give",
                    answer->emphasis);
     say_price(rule, &answer->price);
-    add_memory(rule, answer);
+    if (rule->memory_bytes > 0) {
+        pcs_figure_rough_bytes(rule->memory_bytes, memory);
+        pcs_string_add(&answer->price, " Memory: up to %s%s.", memory, answer->memory_proviso);
+    }
     pcs_answer_put_more(more, "steps", steps);
     pcs_answer_put(answer->turns,
                    is_cautious ? "It pays if training then needs less than %s to learn the same."

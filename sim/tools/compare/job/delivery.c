@@ -1,4 +1,7 @@
-#include "sim/tools/compare/job/delivery.h"
+/*
+ * What it takes to run a simulated rule in a real job: its settings, memory, backend and code.
+ */
+#include "sim/tools/compare/job/job.h"
 
 #include <string.h>
 

@@ -9,7 +9,7 @@
 #include "sim/base/yaml/yaml.h"
 #include "sim/kinds/rules/spelling.h"
 #include "sim/scenario/compute_parts.h"
-#include "sim/tools/compare/job/delivery.h"
+#include "sim/tools/compare/job/job.h"
 
 #define PERIOD_MAX 100000
 

@@ -60,6 +60,33 @@ class Accounts(ImportCase):
                        lambda own, step, _: (own, step - own, 5))
         self.says("warning: quantize_ms is left out", log)
 
+    def test_a_long_unknown_timer_is_not_dropped(self):
+        log = self.log("compute_ms,ema_ms", lambda own, step, _: (own, 30))
+        self.refuses("ema_ms may be work", log)
+
+    def test_communication_beside_the_work_is_not_subtracted(self):
+        for waits in 0, 1:  # The second timer has only the hidden part, or the wait as well.
+            def row(own, step, draw):
+                return step, step - own, waits * (step - own) + draw.gauss(90, 5)
+            self.assertEqual(self.offered(self.log("step_ms,comm_wait_ms,nccl_ms", row))[0],
+                             ["--column", "step_ms - comm_wait_ms"])
+            self.says("column step_ms - comm_exposed_ms\n",
+                      self.log("step_ms,comm_exposed_ms,nccl_ms", row))
+
+    def test_a_pause_of_all_ranks_leaves_their_own_times(self):
+        pauses = (20000 * (row // 8 % 10 == 9) for row in range(800))
+        log = self.log("step_ms,comm_ms",
+                       lambda own, step, draw: (step + next(pauses) * draw.gauss(1, 0.02),
+                                                step - own))
+        self.says("column step_ms - comm_ms\n", log)
+
+    def test_own_times_above_the_step_give_no_gain(self):
+        log = self.log("compute_ms,cpu_ms,step_ms", lambda own, step, _: (own, 200, step))
+        result = pcollsim("compare", log, "--column=compute_ms+cpu_ms")
+        self.assertEqual(result.returncode, 2, result.stdout)
+        self.assertRegex(result.stdout + result.stderr,
+                         r"real step took 0\.3\d+ s, but a simulated one\s+takes 0\.5")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -72,7 +72,7 @@ def draw_rows(draw, has_extra, needs_varied_loading):
         rows, common = [], draw.lognormvariate(0, level)
         for rank in range(ranks):
             passes = common * (factor if rank == slow else 1) * draw.lognormvariate(0, spread)
-            row = {name: mean * draw.lognormvariate(0, spreads[name]) for name, mean in means.items()}
+            row = {name: means[name] * draw.lognormvariate(0, spreads[name]) for name in means}
             row.update(rank=rank, step=step, fwd=passes / 3 * draw.lognormvariate(0, 0.02),
                        bwd=2 * passes / 3)
             row["hidden"] *= passes if hides_share else 1

@@ -147,6 +147,14 @@ static void subtract_overlap(struct accounts *a, int call, int overlap)
     pcs_moments_measure(&a->m, a->logs, a->timers, false);
 }
 
+static void make_unknown(struct accounts *a, uint64_t set)
+{
+    for (int i = -1; (i = pcs_next_metric(set, i)) >= 0;)
+        a->logs->metrics[i].name.role = PCS_LOG_UNKNOWN;
+    a->calls &= ~set;
+    a->unknown |= set;
+}
+
 /* Without timers of the work, only the names say whether a part of the communication blocks. */
 static void find_exposed(struct accounts *a)
 {
@@ -156,13 +164,10 @@ static void find_exposed(struct accounts *a)
 
     if (call >= 0 && exposed && pcs_sum_fits(a->logs, exposed, pcs_sum_of(pcs_bit(call))))
         leave_out(a, (pcs_bit(call) | overlaps) & ~exposed);
-    else if (call >= 0 && overlap >= 0 &&
+    else if (call >= 0 && overlap >= 0 && !with_word(a, pcs_bit(call), " wait ") &&
              pcs_sum_fits(a->logs, overlaps, pcs_sum_of(pcs_bit(call))))
         subtract_overlap(a, call, overlap);
-    for (int i = -1; (i = pcs_next_metric(overlaps & a->calls, i)) >= 0;)
-        a->logs->metrics[i].name.role = PCS_LOG_UNKNOWN;
-    a->calls &= ~overlaps;
-    a->unknown |= overlaps;
+    make_unknown(a, overlaps);
 }
 
 /* @return those of @p timers that rise and fall with the waiting in @p calls */
@@ -236,14 +241,49 @@ static bool close_step(struct accounts *a)
     /* Nor does anything show then whether a steady timer counts, or one after the collective. */
     const uint64_t judged =
         a->wholes ? others : a->calls | a->unknown | pcs_metrics_with_role(a->logs, PCS_LOG_DATA);
+    double gap_s = pcs_moments_of(&a->m, balance.rest).mean;
     for (int i = -1; (i = pcs_next_metric(others & judged, i)) >= 0;) {
-        if (a->wholes || sd_otherwise(a, balance.rest, i) > 2 * balance.sd + 1e-9)
+        if (pcs_bit(i) & ~a->calls & ~a->unknown && a->m.mean[i] < gap_s)
+            gap_s -= a->m.mean[i]; /* The step has room for this phase. */
+        else if (a->wholes || sd_otherwise(a, balance.rest, i) > 2 * balance.sd + 1e-9)
             leave_out(a, pcs_bit(i));
     }
     if (overlap >= 0)
         subtract_overlap(a, call, overlap);
     a->logs->waiting |= balance.rest.minus & a->calls & a->unknown;
     return true;
+}
+
+/* All ranks leave a collective together, so the transfer is common to them. A timer that adds
+ * something else to the other timers, or that differs at random, may run beside the work. */
+static bool may_be_hidden(const struct accounts *a, uint64_t call, uint64_t exposed)
+{
+    const struct pcs_sum step = pcs_sum_of(pcs_first_metric(a->wholes));
+    const uint64_t others = a->calls & ~call, echoes = find_echoes(a, others, call);
+    const struct pcs_sum time = {call, echoes ? others : 0};
+
+    if (!others || pcs_sum_mean(a->logs, time) < PCS_EVEN_SHARE * pcs_sum_mean(a->logs, step) ||
+        pcs_sum_is_common(a->logs, time))
+        return false;
+    if (echoes)
+        return !pcs_sum_is_common(a->logs, pcs_sum_of(echoes));
+    if (exposed)
+        return pcs_sum_find_most_uneven(a->logs, a->calls) & exposed;
+    return pcs_sum_unevenness(a->logs, time) > pcs_sum_unevenness(a->logs, step) &&
+           pcs_sum_is_independent(a->logs, time);
+}
+
+static void doubt_calls(struct accounts *a)
+{
+    const uint64_t exposed = with_word(a, a->calls, " exposed ");
+
+    for (int place = a->m.n; a->wholes && place-- > 0;) {
+        const uint64_t call = a->calls & ~a->unknown & ~exposed & pcs_bit(a->m.order[place]);
+        if (call && may_be_hidden(a, call, exposed)) {
+            a->logs->may_be_hidden |= exposed ? 0 : call;
+            make_unknown(a, call);
+        }
+    }
 }
 
 /* Collectives that run in turn stay, and are summed. */
@@ -292,6 +332,7 @@ void pcs_logs_close_accounts(struct pcs_logs *logs, bool is_guess)
         a.calls |= find_echoes(&a, a.unknown & a.timers & ~a.wholes & ~a.calls, pcs_bit(i));
     if (close_step(&a))
         return;
+    doubt_calls(&a);
     leave_out_inner_calls(&a);
     for (int i = -1;
          is_guess && a.calls && (i = pcs_next_metric(a.unknown & a.timers & ~a.calls, i)) >= 0;) {

@@ -57,11 +57,17 @@ static uint64_t guess_waiting(const struct pcs_logs *logs, const struct pcs_kind
     double best = 0;
     uint64_t waiting = 0;
 
-    if (k->wholes && !pcs_logs_find_fault(logs, k, work) && !pcs_sum_is_even(logs, work))
+    if (k->wholes && !k->waits && !pcs_logs_find_fault(logs, k, work) &&
+        !pcs_sum_is_even(logs, work))
         best = rate_as_waiting(logs, (struct pcs_sum){pcs_first_metric(k->wholes), work.plus});
     for (int i = -1; (i = pcs_next_metric(k->unknown, i)) >= 0;) {
         const struct pcs_sum timer = pcs_sum_of(pcs_bit(i));
-        if (rate_as_waiting(logs, timer) > best && pcs_sum_unevenness(logs, timer) > least_s) {
+        const bool is_mirror = !k->phases || !k->wholes ||
+                               pcs_sum_unevenness(logs, pcs_sum_of(timers)) < 2 * least_s ||
+                               pcs_sum_unevenness(logs, pcs_sum_of(k->phases | timer.plus)) <
+                                   pcs_sum_unevenness(logs, timer);
+        if (is_mirror && rate_as_waiting(logs, timer) > best &&
+            pcs_sum_unevenness(logs, timer) > least_s) {
             best = rate_as_waiting(logs, timer);
             waiting = timer.plus;
         }

@@ -136,12 +136,14 @@ double pcs_logs_misfit(const struct pcs_logs *logs, const struct pcs_kinds *k, u
 
 uint64_t pcs_logs_find_nested(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
+    const double noise_s = PCS_TIMER_SHARE / 4 * pcs_set_mean(logs, k->compute);
     uint64_t nested = 0;
 
     for (int i = -1; k->compute && (i = pcs_next_metric(k->phases & ~k->compute, i)) >= 0;) {
         if (pcs_sum_follows(logs, pcs_sum_of(k->compute), pcs_sum_of(pcs_bit(i))) ||
-            (!k->blocked && pcs_logs_misfit(logs, k, k->phases & ~pcs_bit(i)) <
-                                0.85 * pcs_logs_misfit(logs, k, k->phases)))
+            (!k->blocked && pcs_sum_unevenness(logs, pcs_sum_of(pcs_bit(i))) > noise_s &&
+             pcs_logs_misfit(logs, k, k->phases & ~pcs_bit(i)) <
+                 0.85 * pcs_logs_misfit(logs, k, k->phases)))
             nested |= pcs_bit(i);
     }
     return nested;
@@ -183,8 +185,7 @@ const char *pcs_logs_find_fault(const struct pcs_logs *logs, const struct pcs_ki
     if (step.plus && !(own.plus & k->wholes) && pcs_sum_is_even(logs, step) &&
         figures.highest > (1 + PCS_EVEN_SHARE) * pcs_sum_describe(logs, step).highest)
         return "may include each other, as the sum exceeds the step";
-    if (own.minus && 10 * (figures.highest - figures.lowest) <= figures.swing &&
-        !pcs_sum_looks_like_waiting(logs, own.minus, own))
+    if (own.minus && figures.in_unison > 0.5 && !pcs_sum_looks_like_waiting(logs, own.minus, own))
         return "may time only the transfer, as the rest of the step is equal on all ranks";
     return NULL;
 }

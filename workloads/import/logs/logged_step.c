@@ -53,14 +53,16 @@ int pcs_logs_find_step(struct pcs_logs *logs)
     const double slowest_s = pcs_sum_describe(logs, logs->own).highest;
     for (int i = -1; !has_whole && (i = pcs_next_metric(k.wholes, i)) >= 0;) {
         const struct pcs_sum whole = pcs_sum_of(pcs_bit(i));
-        has_whole = pcs_sum_adds_waiting(logs, logs->own, whole) &&
-                    pcs_sum_mean(logs, whole) >= (1 - PCS_SAME_SHARE) * slowest_s;
+        const double excess_s = (1 - PCS_SAME_SHARE) * slowest_s - pcs_sum_mean(logs, whole);
+        has_whole = pcs_sum_adds_waiting(logs, logs->own, whole) && /* It may lack the loading. */
+                    (excess_s <= 0 || excess_s > pcs_set_mean(logs, logs->own.plus & k.data));
         step = has_whole ? whole : step;
     }
     const struct pcs_sum_figures figures = pcs_sum_describe(logs, step);
+    const double rest_s =
+        (pcs_sum_is_even(logs, step) ? figures.mean : figures.highest) - slowest_s;
     logs->import->result->has_logged_step = blocked || (has_whole && step.plus != logs->own.plus);
     logs->import->result->lacks_whole_step = !has_whole;
-    logs->import->result->logged_rest_s =
-        fmax((pcs_sum_is_even(logs, step) ? figures.mean : figures.highest) - slowest_s, 0);
+    logs->import->result->logged_rest_s = has_whole ? rest_s : fmax(rest_s, 0);
     return 0;
 }

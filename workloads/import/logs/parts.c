@@ -58,7 +58,7 @@ void pcs_moments_measure(struct pcs_moments *m, const struct pcs_logs *logs, uin
                          bool is_within)
 {
     const size_t ranks = MIN((size_t)logs->import->ranks.n, SAMPLE_RANKS);
-    size_t cells[SAMPLE_ROWS];
+    size_t cells[SAMPLE_ROWS] = {};
     const size_t rows = sample_steps(logs, timers, ranks, cells);
     [[gnu::cleanup(pcs_free)]] double *values = PCS_NEW(double, (size_t)logs->metrics_n *rows);
 

@@ -65,11 +65,13 @@ class Accounts(ImportCase):
         self.refuses("ema_ms may be work", log)
 
     def test_communication_beside_the_work_is_not_subtracted(self):
-        for waits in 0, 1:  # The second timer has only the hidden part, or the wait as well.
+        # The second timer has only the hidden part, or the wait as well.
+        for waits, other in enumerate(["step_ms - comm_wait_ms - nccl_ms", "step_ms - nccl_ms"]):
             def row(own, step, draw):
                 return step, step - own, waits * (step - own) + draw.gauss(90, 5)
-            self.assertEqual(self.offered(self.log("step_ms,comm_wait_ms,nccl_ms", row))[0],
-                             ["--column", "step_ms - comm_wait_ms"])
+            self.assertEqual(self.offered(self.log("step_ms,comm_wait_ms,nccl_ms", row))[:2],
+                             [["--column", "step_ms - comm_wait_ms"],
+                              ["--column", other]])
             self.says("column step_ms - comm_exposed_ms\n",
                       self.log("step_ms,comm_exposed_ms,nccl_ms", row))
 

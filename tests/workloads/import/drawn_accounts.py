@@ -50,10 +50,10 @@ STEP = {
 }
 EXTRA = [("compress quantize encode", "extra * 0.6"), ("decompress decode unpack", "extra * 0.4")]
 
-Log = collections.namedtuple("Log", "form columns path truth")
+Log = collections.namedtuple("Log", "form columns path truths")
 
 
-def draw_rows(draw, has_extra, needs_varied_loading):
+def draw_rows(draw, has_extra, needs_varied_loading, shows_untimed):
     """The phases of each rank and step, in units of the usual time of both passes."""
     ranks, steps = draw.choice([3, 4, 4, 8, 8, 16]), draw.choice([30, 60, 100])
     slow, factor = draw.randrange(ranks), draw.choice([1, 1.3, 1.6])
@@ -67,7 +67,7 @@ def draw_rows(draw, has_extra, needs_varied_loading):
     hides_share, overhead = draw.random() < 0.5, draw.choice([0, 0, 0.002, 0.01])
     # The optimizer can follow the collective, so that the next one waits for it.
     is_late, stalls, before = draw.random() < 0.3, draw.random() < 0.2, [means["opt"]] * ranks
-    untimed = draw.choice([0, 0, 0.02])
+    untimed = draw.choice([0, 0, 0.02]) + shows_untimed * draw.choice([0, 0, 0.15])
     for step in range(steps):
         rows, common = [], draw.lognormvariate(0, level)
         for rank in range(ranks):
@@ -77,8 +77,8 @@ def draw_rows(draw, has_extra, needs_varied_loading):
                        bwd=2 * passes / 3)
             row["hidden"] *= passes if hides_share else 1
             row["data"] += 2 * (stalls and draw.random() < 0.01)
-            row["rest"] = row["data"] + row["fwd"] + row["bwd"] + row["opt"] + untimed
-            row["own"] = row["rest"] + row["extra"]
+            row["rest"] = row["data"] + row["fwd"] + row["bwd"] + row["opt"] + min(untimed, 0.02)
+            row["own"] = row["rest"] + row["extra"] + max(untimed - 0.02, 0)
             rows.append(row)
         sent = transfer * draw.lognormvariate(0, 0.03)
         arrivals = [row["own"] + is_late * (opt - row["opt"]) for row, opt in zip(rows, before)]
@@ -104,15 +104,20 @@ def draw_log(seed):
     sums = [compile(columns[i][1], "timer", "eval") for i in order]
     unit_ms = draw.choice([50, 300, 2000])
     noise_ms = unit_ms * draw.choice([0, 0, 1e-4, 1e-3, 3e-3])
-    rows = list(draw_rows(draw, has_extra, form[0] == "loading inside" and "none" in form))
+    rows = list(draw_rows(draw, has_extra, form[0] == "loading inside" and "none" in form,
+                          "none" not in form and random_share == 0))
     lines = [",".join(["rank,step", *(f"{names[i]}_ms" for i in order)])]
     lines += [",".join([f"{row['rank']},{row['step']}",
                         *(f"{abs(unit_ms * eval(each, {}, row) + draw.gauss(0, noise_ms)):.2f}"
                           for each in sums)]) for row in rows]
+    # As the manual says, a steady collective with a random name can pass for work.
+    is_unnamed = any(column[1] == "gather" and name != "all_gather"
+                     for name, column in zip(names, columns))
     return Log((*form, "extra" * has_extra, random_share),
                {name: column[1] for name, column in zip(names, columns)},
                write("log.csv", "\n".join(lines) + "\n"),
-               {(row["rank"], row["step"]): row["own"] * unit_ms / 1000 for row in rows})
+               [{(row["rank"], row["step"]): (row["own"] + n * row["gather"]) * unit_ms / 1000
+                 for row in rows} for n in range(1 + is_unnamed)])
 
 
 def is_true(result, truth):
@@ -126,12 +131,15 @@ def judge(log):
     """Returns the outcome, and the message that shows it."""
     result = pcollsim("workload", "import", log.path)
     if result.returncode == 0:
-        return "read" if is_true(result, log.truth) else "misread", result.stderr
+        outcomes = [outcome for outcome, truth in zip(["read", "read by names"], log.truths)
+                    if is_true(result, truth)]
+        return [*outcomes, "misread"][0], result.stderr
     offers = [pcollsim("workload", "import", log.path, *offer)
               for offer in find_offers(result.stderr)]
     if any(offer.returncode != 0 for offer in offers):
         return "offer refused", result.stderr
-    return "offered" if offers and is_true(offers[0], log.truth) else "not offered", result.stderr
+    is_offered = offers and is_true(offers[0], log.truths[0])
+    return "offered" if is_offered else "not offered", result.stderr
 
 
 class DrawnAccounts(ImportCase):

@@ -3,14 +3,20 @@
  * its parts in every row, and the work and the time in the collective add up to the step.
  */
 #include <math.h>
+#include <stdcountof.h>
 
 #include "workloads/import/logs/kinds.h"
 #include "workloads/import/logs/parts.h"
+
+/* What timers may leave of a step. Without the wider gaps, a hidden time could stand in for work
+ * that has no timer. */
+static const struct pcs_gap GAPS[] = {{PCS_SAME_SHARE, 30}, {0.3, 30}, {0.3, 600}};
 
 struct accounts {
     struct pcs_logs *logs;
     struct pcs_moments m;
     uint64_t timers, wholes, calls, unknown;
+    struct pcs_sum call_parts; /* a total of communication less its parts */
     bool is_guess;
 };
 
@@ -78,10 +84,11 @@ static void settle_total(struct accounts *a, int total, uint64_t parts)
         pcs_sum_is_common(
             a->logs, (struct pcs_sum){pcs_bit(total), pcs_sum_find_most_uneven(a->logs, parts)});
 
-    if (a->calls & pcs_bit(total) && !(parts & ~(a->calls | a->unknown)))
-        return; /* The step decides whether all parts of the communication block. */
-    if (!(parts & (a->calls | a->wholes)) && (!is_even || !(parts & a->unknown)) &&
-        (outranks(a, total, parts) || adds_transfer))
+    /* The step decides which timers of communication block. */
+    if (a->calls & pcs_bit(total) && (!is_even || !(parts & ~(a->calls | a->unknown))))
+        a->call_parts = (struct pcs_sum){pcs_bit(total), parts & (a->calls | a->unknown)};
+    else if (!(parts & (a->calls | a->wholes)) && (!is_even || !(parts & a->unknown)) &&
+             (outranks(a, total, parts) || adds_transfer))
         leave_out(a, parts);
     else if (is_even && !a->wholes && total == a->m.order[0])
         a->wholes = pcs_bit(total);
@@ -97,11 +104,17 @@ static void find_step(struct accounts *a)
     const uint64_t others = a->timers & ~pcs_bit(i);
     const bool may_be_rate = a->unknown & pcs_bit(i) &&
                              a->m.mean[i] > 3 * pcs_moments_of(&a->m, pcs_sum_of(others)).mean;
+    const struct pcs_sum rest = {
+        pcs_bit(i), pcs_moments_find_parts(&a->m, pcs_sum_of(pcs_bit(i)), others, GAPS[2])};
+    const bool holds_calls = rest.minus & a->calls &&
+                             2 * pcs_moments_of(&a->m, rest).sd < sqrt(a->m.covariance[i][i]) &&
+                             2 * pcs_sum_unevenness(a->logs, pcs_sum_of(rest.plus)) <
+                                 pcs_sum_unevenness(a->logs, pcs_sum_of(rest.minus & a->calls));
 
     if (!a->wholes && a->m.n > 0 && a->logs->metrics[i].name.role >= PCS_LOG_OPTIMIZER &&
         !(a->calls & pcs_bit(i)) && !may_be_rate &&
-        pcs_sum_is_common(a->logs, pcs_sum_of(pcs_bit(i))) &&
-        pcs_sum_evens_out(a->logs, pcs_bit(i), others))
+        (holds_calls || (pcs_sum_is_common(a->logs, pcs_sum_of(pcs_bit(i))) &&
+                         pcs_sum_evens_out(a->logs, pcs_bit(i), others))))
         a->wholes = pcs_bit(i);
 }
 
@@ -114,19 +127,30 @@ static double find_greatest_sd(const struct accounts *a, uint64_t set)
     return sqrt(variance);
 }
 
+/* @return the timers of which @p total is the sum, or 0 */
+static uint64_t find_parts(const struct accounts *a, int total, double gap_per_sd)
+{
+    const uint64_t parts = pcs_moments_find_parts(&a->m, pcs_sum_of(pcs_bit(total)), a->timers,
+                                                  (struct pcs_gap){PCS_EVEN_SHARE, gap_per_sd});
+    const struct pcs_sum less = {pcs_bit(total), parts};
+    const struct pcs_rest rest = pcs_moments_of(&a->m, less);
+    const bool is_sum =
+        parts != pcs_first_metric(parts) &&
+        pcs_moments_of(&a->m, pcs_sum_of(parts)).sd > 0.9 * sqrt(a->m.covariance[total][total]) &&
+        4 * hypot(rest.sd, rest.mean / 10) < find_greatest_sd(a, less.plus | parts) &&
+        rest.sd < PCS_TIMER_SHARE * a->m.mean[a->m.order[0]] && is_steadiest(a, less, parts);
+
+    return is_sum ? parts : 0;
+}
+
 static void find_totals(struct accounts *a)
 {
     for (int place = a->m.n; place-- > 0;) {
         const int i = a->m.order[place];
-        const uint64_t parts =
-            a->timers & ~a->wholes & pcs_bit(i)
-                ? pcs_moments_find_parts(&a->m, pcs_sum_of(pcs_bit(i)), a->timers, PCS_EVEN_SHARE)
-                : 0;
-        const struct pcs_sum less = {pcs_bit(i), parts};
-        const struct pcs_rest rest = pcs_moments_of(&a->m, less);
-        if (parts != pcs_first_metric(parts) &&
-            4 * hypot(rest.sd, rest.mean / 10) < find_greatest_sd(a, pcs_bit(i) | parts) &&
-            rest.sd < PCS_TIMER_SHARE * a->m.mean[a->m.order[0]] && is_steadiest(a, less, parts))
+        uint64_t parts = 0;
+        for (size_t k = 1; !parts && a->timers & ~a->wholes & pcs_bit(i) && k < countof(GAPS); k++)
+            parts = find_parts(a, i, GAPS[k].per_sd);
+        if (parts)
             settle_total(a, i, parts);
     }
 }
@@ -187,17 +211,33 @@ struct balance {
     double sd;
 };
 
-/* A later balance must be twice as steady as an earlier one, which is simpler. */
-static void try_balance(const struct accounts *a, struct pcs_sum rest, struct balance *best)
+/* A later balance must be twice as steady as an earlier one without an overlap, which is simpler.
+ */
+static void try_gap(const struct accounts *a, struct pcs_sum rest, struct pcs_gap gap,
+                    struct balance *best)
 {
-    rest.minus |= pcs_moments_find_parts(&a->m, rest, a->timers & ~a->wholes, PCS_SAME_SHARE);
+    rest.minus |= pcs_moments_find_parts(&a->m, rest, a->timers & ~a->wholes, gap);
     const double sd = pcs_moments_of(&a->m, rest).sd;
 
-    if (rest.minus & a->calls && rest.minus & ~a->calls && 2 * sd < best->sd - 1e-9 &&
+    if ((rest.minus & a->call_parts.plus && rest.minus & a->call_parts.minus) ||
+        2 * pcs_moments_of(&a->m, rest).mean >
+            pcs_moments_of(&a->m, pcs_sum_of(rest.minus & ~a->calls)).mean)
+        return;
+    if (rest.plus & ~a->wholes && gap.share > PCS_SAME_SHARE &&
+        pcs_moments_of(&a->m, (struct pcs_sum){rest.plus & a->wholes, rest.minus}).sd < 1.1 * sd)
+        return; /* Only its length suggests this overlap. */
+    if (rest.minus & a->calls && rest.minus & ~a->calls &&
+        (best->rest.plus & ~a->wholes ? 1 : 2) * sd < best->sd - 1e-9 &&
         (a->is_guess ? 1.5 : 3) * sd <
             pcs_moments_of(&a->m, pcs_sum_of(rest.minus & a->calls)).sd &&
         (a->is_guess || is_steadiest(a, rest, a->timers & ~a->wholes & ~a->calls & ~rest.plus)))
         *best = (struct balance){rest, sd};
+}
+
+static void try_balance(const struct accounts *a, struct pcs_sum rest, struct balance *best)
+{
+    for (size_t i = 0; i < (a->wholes ? countof(GAPS) : 1); i++)
+        try_gap(a, rest, GAPS[i], best);
 }
 
 /* Without a step, the sum must be equal on all ranks. An overlap is taken from the collective. */
@@ -238,19 +278,24 @@ static bool close_step(struct accounts *a)
         (!a->wholes &&
          pcs_moments_of(&a->m, pcs_sum_of(others & a->calls & ~echoes)).sd > 2 * balance.sd))
         return false;
-    /* Nor does anything show then whether a steady timer counts, or one after the collective. */
-    const uint64_t judged =
-        a->wholes ? others : a->calls | a->unknown | pcs_metrics_with_role(a->logs, PCS_LOG_DATA);
+    /* Without a step, a pass may hold the collective, and the optimizer may follow it. */
+    const uint64_t judged = a->wholes || balance.rest.minus & a->unknown & ~a->calls
+                                ? others
+                                : a->calls | a->unknown |
+                                      pcs_metrics_with_role(a->logs, PCS_LOG_DATA) |
+                                      pcs_metrics_with_role(a->logs, PCS_LOG_PART);
+    const uint64_t counted = balance.rest.minus & a->call_parts.plus ? a->call_parts.minus : 0;
     double gap_s = pcs_moments_of(&a->m, balance.rest).mean;
     for (int i = -1; (i = pcs_next_metric(others & judged, i)) >= 0;) {
-        if (pcs_bit(i) & ~a->calls & ~a->unknown && a->m.mean[i] < gap_s)
-            gap_s -= a->m.mean[i]; /* The step has room for this phase. */
-        else if (a->wholes || sd_otherwise(a, balance.rest, i) > 2 * balance.sd + 1e-9)
+        const bool disturbs = sd_otherwise(a, balance.rest, i) > 2 * balance.sd + 1e-9;
+        if (!disturbs && pcs_bit(i) & ~counted && a->m.mean[i] < gap_s)
+            gap_s -= a->m.mean[i]; /* The step has room for this timer. */
+        else if (a->wholes || disturbs)
             leave_out(a, pcs_bit(i));
     }
     if (overlap >= 0)
         subtract_overlap(a, call, overlap);
-    a->logs->waiting |= balance.rest.minus & a->calls & a->unknown;
+    a->logs->waiting |= balance.rest.minus & a->calls & (a->unknown | a->call_parts.minus);
     return true;
 }
 
@@ -267,9 +312,9 @@ static bool may_be_hidden(const struct accounts *a, uint64_t call, uint64_t expo
         return false;
     if (echoes)
         return !pcs_sum_is_common(a->logs, pcs_sum_of(echoes));
-    if (exposed)
-        return pcs_sum_find_most_uneven(a->logs, a->calls) & exposed;
-    return pcs_sum_unevenness(a->logs, time) > pcs_sum_unevenness(a->logs, step) &&
+    if (pcs_sum_find_most_uneven(a->logs, a->calls) & exposed)
+        return true;
+    return (exposed || pcs_sum_unevenness(a->logs, time) > pcs_sum_unevenness(a->logs, step)) &&
            pcs_sum_is_independent(a->logs, time);
 }
 

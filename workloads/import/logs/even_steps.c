@@ -90,6 +90,15 @@ struct pcs_sum pcs_logs_confirm_phases(const struct pcs_logs *logs, const struct
     return s.best;
 }
 
+/* An optimizer after the collective makes a step uneven, which only the phases can explain. */
+static bool holds_phases(const struct pcs_logs *logs, const struct pcs_kinds *k, struct pcs_sum own)
+{
+    return k->phases && own.minus && !(own.plus & k->data) &&
+           pcs_sum_adds_waiting(logs, own, pcs_sum_of(k->phases | k->blocked)) &&
+           pcs_sum_unevenness(logs, (struct pcs_sum){own.plus, own.minus | k->phases}) <
+               PCS_TIMER_SHARE * pcs_set_mean(logs, own.plus);
+}
+
 /* A step's timer may lack the loading, or end before the collective. */
 struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const struct pcs_kinds *k)
 {
@@ -102,7 +111,7 @@ struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const s
                                         lacks & 2 ? 0 : k->blocked};
             const struct pcs_sum step = pcs_sum_plus(own, k->blocked);
             if ((lacks ? 1.5 : 1) * pcs_sum_unevenness(logs, step) < least - 1e-9 &&
-                pcs_sum_adds_waiting(logs, own, step) &&
+                (pcs_sum_adds_waiting(logs, own, step) || holds_phases(logs, k, own)) &&
                 pcs_sum_fits(logs, own.minus, pcs_sum_of(pcs_bit(i))) &&
                 pcs_sum_may_include(logs, own.plus, own.minus)) {
                 least = pcs_sum_unevenness(logs, step);

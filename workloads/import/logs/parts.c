@@ -24,13 +24,28 @@ static void insert_timer(struct pcs_moments *m, int timer)
     m->order[place] = timer;
 }
 
+/* Under accumulation, the steps with a collective are the long ones. */
+static double find_usual_length(const struct pcs_logs *logs, uint64_t timers)
+{
+    const struct pcs_sum calls =
+        pcs_sum_of(timers & pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION));
+    const size_t steps = (size_t)logs->import->steps.n;
+    double idle = 0;
+
+    for (size_t step = 0; calls.plus && step < steps; step++)
+        idle += pcs_sum_at(logs, calls, step) == 0;
+    /* The whole step holds that time again. */
+    return pcs_set_mean(logs, timers) +
+           2 * pcs_sum_mean(logs, calls) * idle / fmax((double)steps - idle, 1);
+}
+
 /* A step with a stall is left out, because the stall often has no timer of its own. */
 static size_t sample_steps(const struct pcs_logs *logs, uint64_t timers, size_t ranks,
                            size_t *cells)
 {
     const size_t all = (size_t)logs->import->ranks.n, steps = (size_t)logs->import->steps.n;
     const size_t n = MIN(steps, SAMPLE_ROWS / ranks);
-    const double stall_s = 1.5 * pcs_set_mean(logs, timers);
+    const double stall_s = 1.5 * find_usual_length(logs, timers);
     size_t rows = 0;
 
     for (size_t i = 0; i < n; i++) {
@@ -99,7 +114,7 @@ struct pcs_rest pcs_moments_of(const struct pcs_moments *m, struct pcs_sum sum)
 struct search {
     const struct pcs_moments *m;
     uint64_t timers, best;
-    double least_gap_s, most_gap_s, cost;
+    double least_gap_s, most_gap_s, gap_per_sd, cost;
     int trials;
 };
 
@@ -107,7 +122,7 @@ struct search {
 static void try_parts(struct search *s, int first, struct pcs_sum rest, double mean,
                       double variance)
 {
-    const double cost = variance + pow(mean < 0 ? mean : mean / 30, 2);
+    const double cost = variance + pow(mean < 0 ? mean : mean / s->gap_per_sd, 2);
 
     if (mean <= s->most_gap_s && cost < s->cost) {
         s->best = rest.minus & s->timers;
@@ -125,13 +140,14 @@ static void try_parts(struct search *s, int first, struct pcs_sum rest, double m
 }
 
 uint64_t pcs_moments_find_parts(const struct pcs_moments *m, struct pcs_sum total, uint64_t timers,
-                                double gap)
+                                struct pcs_gap gap)
 {
     const struct pcs_rest whole = pcs_moments_of(m, total);
     struct search s = {.m = m,
                        .timers = timers & ~(total.plus | total.minus),
                        .least_gap_s = -PCS_TIMER_SHARE * whole.mean,
-                       .most_gap_s = gap * whole.mean,
+                       .most_gap_s = gap.share * whole.mean,
+                       .gap_per_sd = gap.per_sd,
                        .cost = INFINITY};
 
     try_parts(&s, 0, total, whole.mean, whole.sd * whole.sd);

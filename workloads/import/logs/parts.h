@@ -21,9 +21,14 @@ struct pcs_rest {
 };
 struct pcs_rest pcs_moments_of(const struct pcs_moments *moments, struct pcs_sum sum);
 
-/** @param gap  the share of the total that may lack a timer
- *  @return those of @p timers that leave the steadiest rest of @p total, or 0 */
+/** The part of a total that lacks a timer. */
+struct pcs_gap {
+    double share;  /**< at most this share of the total */
+    double per_sd; /**< it counts against a sum like a standard deviation this many times smaller */
+};
+
+/** @return those of @p timers that leave the steadiest rest of @p total, or 0 */
 uint64_t pcs_moments_find_parts(const struct pcs_moments *moments, struct pcs_sum total,
-                                uint64_t timers, double gap);
+                                uint64_t timers, struct pcs_gap gap);
 
 #endif

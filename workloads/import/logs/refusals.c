@@ -51,7 +51,9 @@ static void offer(const struct pcs_logs *logs, const struct pcs_kinds *k, struct
                   struct pcs_words *offers)
 {
     const struct pcs_sum own = reading.own;
-    const uint64_t blocked = k->blocked ? k->blocked : k->waits & ~own.plus;
+    const uint64_t blocked = own.minus & logs->may_be_hidden ? own.minus
+                             : k->blocked                    ? k->blocked
+                                                             : k->waits & ~own.plus;
     /* Under --column, only the names tell which timers are those of the collective. */
     const bool is_short = pcs_logs_contradict(logs, own, blocked) &&
                           !(blocked & ~pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION));
@@ -108,7 +110,7 @@ static uint64_t find_waits(const struct pcs_logs *logs, const struct pcs_kinds *
 static struct pcs_words offer_by_names(const struct pcs_logs *logs, struct pcs_kinds k)
 {
     const uint64_t all = k.all, whole = pcs_first_metric(k.wholes), step = all ? 0 : whole,
-                   waits = find_waits(logs, &k),
+                   waits = find_waits(logs, &k), hidden = logs->may_be_hidden,
                    inside = pcs_logs_pass_holds_collective(logs, &k) ? k.blocked : 0,
                    first = pcs_sum_find_most_uneven(logs, k.unknown), others = k.unknown & ~first,
                    rest = all || whole ? 0 : logs->active & ~k.blocked & ~k.waits & ~logs->sparse;
@@ -119,6 +121,9 @@ static struct pcs_words offer_by_names(const struct pcs_logs *logs, struct pcs_k
     const struct reading readings[] = {
         {{(all | (is_work ? k.unknown : 0)) & ~pcs_logs_find_nested(logs, &k), inside}, true},
         {{has_waiting ? whole : 0, waits}, true},
+        {{hidden ? whole : 0,
+          hidden | (pcs_sum_follows(logs, pcs_sum_of(hidden), pcs_sum_of(waits)) ? 0 : waits)},
+         false},
         {{all, inside}, true},
         {{all, k.blocked}, !whole},
         {{k.phases, inside}, false},

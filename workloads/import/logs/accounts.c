@@ -314,7 +314,10 @@ static bool may_be_hidden(const struct accounts *a, uint64_t call, uint64_t expo
         return !pcs_sum_is_common(a->logs, pcs_sum_of(echoes));
     if (pcs_sum_find_most_uneven(a->logs, a->calls) & exposed)
         return true;
-    return (exposed || pcs_sum_unevenness(a->logs, time) > pcs_sum_unevenness(a->logs, step)) &&
+    /* If the last rank spends no time in the others, this timer has the transfer. */
+    return pcs_sum_describe(a->logs, pcs_sum_of(others)).lowest >
+               PCS_TIMER_SHARE / 2 * pcs_sum_mean(a->logs, step) &&
+           (exposed || pcs_sum_unevenness(a->logs, time) > pcs_sum_unevenness(a->logs, step)) &&
            pcs_sum_is_independent(a->logs, time);
 }
 

@@ -59,8 +59,7 @@ static void offer(const struct pcs_logs *logs, const struct pcs_kinds *k, struct
                           !(blocked & ~pcs_metrics_with_role(logs, PCS_LOG_COMMUNICATION));
     [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
-    if (is_short && (!reading.may_lack_phase ||
-                     (own.plus == k->wholes && !own.minus && pcs_sum_is_even(logs, own))))
+    if (is_short && !reading.may_lack_phase)
         return;
     if (is_short && (!k->wholes || own.plus & k->wholes) && is_possible(logs, k, own, true)) {
         pcs_string_set(&text, "--column '%s + " PCS_LOG_UNTIMED "'", pcs_sum_format(logs, own));

@@ -24,18 +24,15 @@ bool pcs_logs_cover_step(const struct pcs_logs *logs, uint64_t phases)
             phases & with_role(logs, PCS_LOG_BACKWARD));
 }
 
-/* Other phases lie inside the compute time if they fill what the passes leave of it, or if all
- * timers together exceed the step by as much. */
+/* Other phases lie inside the compute time if they fill what the passes leave of it. */
 static void leave_out_contents(const struct pcs_logs *logs, struct pcs_kinds *k)
 {
     const uint64_t others = k->phases & ~k->compute;
     const uint64_t contents[] = {others, others & ~k->data, others & k->data};
-    struct pcs_sum rest = k->passes ? (struct pcs_sum){k->compute, k->passes}
-                                    : (struct pcs_sum){k->phases | k->blocked, k->wholes};
+    struct pcs_sum rest = {k->compute, k->passes};
 
-    for (int i = !k->passes; i < (k->passes ? 3 : 2); i++) {
-        const struct pcs_sum less = {rest.plus & ~contents[i],
-                                     rest.minus | (contents[i] & ~rest.plus)};
+    for (int i = 0; i < 3; i++) {
+        const struct pcs_sum less = {rest.plus, rest.minus | contents[i]};
         if (4 * fabs(pcs_sum_mean(logs, less)) < pcs_set_mean(logs, contents[i]) &&
             pcs_sum_unevenness(logs, less) <= pcs_sum_unevenness(logs, rest) + 1e-9) {
             k->phases &= ~contents[i];
@@ -84,7 +81,7 @@ struct pcs_kinds pcs_logs_find_kinds(const struct pcs_logs *logs)
             k.overlaps |= pcs_log_name_is_inside(&logs->metrics[i].name, outer) ? 0 : pcs_bit(i);
         }
     }
-    if (k.compute && (k.passes || (k.wholes && k.blocked)))
+    if (k.compute && k.passes)
         leave_out_contents(logs, &k);
     k.phases = pcs_logs_cover_step(logs, k.phases) ? k.phases : 0;
     k.all = k.phases ? k.phases | (k.overlaps & ~(k.compute ? k.passes : 0)) : 0;

@@ -28,7 +28,7 @@ awk 'BEGIN { srand(1); print "rank,step,compute_s,comm_s,step_s"
         print i % 4 "," int(i / 4) "," own "," 5 - own ",5"
     } }' > "range$markup.csv"
 mkdir range
-call 0 compare "range$markup.csv" -o range
+call 0 compare "range$markup.csv" --rules 'quorum 50%' -o range
 says out '^Fix rank 2: [0-9]+ to [0-9]+ % more'
 pages+=(range/compare.html '^Fix rank 2: [0-9]+ to [0-9]+' 'quorum 50%')
 

@@ -4,6 +4,7 @@
 #include "sim/base/system/file.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -56,12 +57,18 @@ char *pcs_file_load(const char *path, size_t bytes_max, size_t *length)
 
 bool pcs_file_has_contents(const char *path, const char *bytes, size_t length)
 {
-    size_t found;
-    char *text = pcs_path_is_file(path) ? pcs_file_load(path, length, &found) : NULL;
-    const bool is_same = text && found == length && memcmp(text, bytes, length) == 0;
+    const int file = pcs_path_is_file(path) ? open(path, O_RDONLY | O_CLOEXEC) : -1;
+    char block[ROOM_FIRST];
+    size_t same = 0;
+    ssize_t n;
 
-    free(text);
-    return is_same;
+    if (file < 0)
+        return false;
+    while ((n = read(file, block, sizeof block)) > 0 && (size_t)n <= length - same &&
+           memcmp(block, bytes + same, (size_t)n) == 0)
+        same += (size_t)n;
+    close(file);
+    return n == 0 && same == length;
 }
 
 int pcs_file_read(const struct pcs_source *source, size_t bytes_max, char **text, size_t *length,

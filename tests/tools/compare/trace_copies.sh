@@ -87,8 +87,7 @@ done
 
 # A stored scenario and a sweep keep the method.
 call 0 run sync/scenario.yaml --machine rounds -o again
-# The stored scenario spells out its preset, so the last column names the model.
-equal "$(sed '2s/,h100-ndr,/,gpus,/' sync/summary.csv)" "$(cat again/summary.csv)"
+equal "$(cat sync/summary.csv)" "$(cat again/summary.csv)"
 echo '{format: 1, scenario: job.yaml, vary: {workload.compute.copies: [shifted, aligned]}}' > sweep.yaml
 to_do 2 sweep.yaml --machine rounds -o swept
 equal "$(values swept/results.csv sim_time_s | xargs -n 1 | sort | xargs)" \

@@ -82,18 +82,17 @@ static bool add_ready(const struct pcs_kineto *k, const struct pcs_kineto_step *
 static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collective **buckets,
                                       bool has_sizes, const double *ready, size_t steps)
 {
+    if (!has_sizes && steps == 0)
+        return NULL;
     struct pcs_layers *layers = PCS_NEW(struct pcs_layers, 1);
-    bool is_good = true;
 
-    for (size_t i = n; is_good && i-- > 0;) {
+    for (size_t i = n; i-- > 0;) {
         const double part = i + 1 == n ? 1 : round(1e4 * ready[i] / (double)steps) / 1e4;
-        is_good = pcs_layers_add(layers, has_sizes ? (uint64_t)buckets[i]->elements : 1) == 0 &&
-                  (steps == 0 || pcs_layers_add_ready(layers, part) == 0);
+        if (pcs_layers_add(layers, has_sizes ? (uint64_t)buckets[i]->elements : 1) < 0 ||
+            (steps > 0 && pcs_layers_add_ready(layers, part) < 0))
+            pcs_exit_without_memory();
     }
-    if (is_good && (has_sizes || steps > 0))
-        return layers;
-    pcs_layers_destroy(layers);
-    return NULL;
+    return layers;
 }
 
 struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes)

@@ -1,5 +1,5 @@
 /*
- * A block out of order is an error of the protocol, also on the fast path.
+ * A block out of order is an error of the protocol.
  */
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>

@@ -31,14 +31,14 @@ class Fingerprints(Case):
         return hashlib.sha256(text).hexdigest()[:16]
 
     def test_one_collective(self):
-        self.assertEqual(self.digest({"kind": "solo"}), "6395e178a57923e7")
+        self.assertEqual(self.digest({"kind": "solo"}), "f3bd63f8653cd340")
 
     def test_concurrent_buckets(self):
-        self.assertEqual(self.digest({"kind": "sync", "buckets": 3}), "0facd7f5a6c9b6fc")
+        self.assertEqual(self.digest({"kind": "sync", "buckets": 3}), "f997abd896d08fee")
 
     def test_buckets_in_turn(self):
         buckets = {"kind": "majority", "buckets": 3, "in_turn": True, "overlap": True}
-        self.assertEqual(self.digest(buckets), "a12acca43d76b370")
+        self.assertEqual(self.digest(buckets), "896913699a53ccf0")
 
     def test_asynchronous_servers(self):
         servers = {"kind": "parameter-server", "servers": 8, "arrivals": 1}

@@ -40,6 +40,9 @@ call 2 run job.yaml --machine rounds --set ranks=1000000 --set steps=10000000 -o
 says err 'GiB'
 
 ulimit -v 1000000
-"$PCS_BUILD/pcollsim" run bench --set ranks=4096 -o refused 2> err && fail "ran without stacks"
+"$PCS_BUILD/pcollsim" run bench --set ranks=4096 --set steps=2 -o fits -q ||
+    fail "the ranks reserve stacks"
+"$PCS_BUILD/pcollsim" run job.yaml --set ranks=4096 --set steps=2 -o refused \
+    --set 'collective={kind: parameter-server, bytes: 8}' 2> err && fail "ran without stacks"
 says err 'ulimit -v'
 exit "$failed"

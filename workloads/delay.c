@@ -158,7 +158,6 @@ const char *pcs_delay_check(const struct pcs_delay_spec *spec, int ranks)
  */
 
 struct pcs_delay {
-    struct pcs_delay_spec spec;
     struct pcs_sampler top;
     struct pcs_delay_step next;
 };
@@ -217,7 +216,6 @@ struct pcs_delay *pcs_delay_create_on_node(const struct pcs_delay_spec *spec, ui
 
     if (!delay)
         return NULL;
-    delay->spec = *spec;
     delay->next = (struct pcs_delay_step){.rng = pcs_stream_create(seed, purpose, (uint32_t)rank),
                                           .rank = rank};
     struct pcs_sampler_place place = {.seed = seed,
@@ -226,7 +224,7 @@ struct pcs_delay *pcs_delay_create_on_node(const struct pcs_delay_spec *spec, ui
                                       .ranks = ranks,
                                       .node = node,
                                       .rng = delay->next.rng};
-    if (!place.rng || !sampler_init(&delay->top, &delay->spec, &place, &parts_n)) {
+    if (!place.rng || !sampler_init(&delay->top, spec, &place, &parts_n)) {
         pcs_delay_destroy(delay);
         return NULL;
     }

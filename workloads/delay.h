@@ -113,9 +113,8 @@ struct pcs_delay; /* a spec bound to a rank and its stream */
 /**
  * Bind @p spec to @p rank of @p ranks and its stream of (@p seed, @p purpose).
  *
- * Collective: no. Blocks: no. The caller owns the result. @p spec is copied, but not what it
- * points to (amounts, models, tables), which has to outlive the sampler and is only read: ranks of
- * one process share it.
+ * Collective: no. Blocks: no. The caller owns the result. @p spec has to outlive the sampler, and
+ * is only read: ranks of one process share it.
  *
  * @param ranks  of the run; the spec has passed pcs_delay_check() with it
  * @return the sampler, or NULL when there is no memory

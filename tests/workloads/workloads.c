@@ -397,13 +397,13 @@ Test(samplers, draw_from_the_stream_of_their_triple)
     }
 }
 
-Test(samplers, keep_a_copy_of_the_spec)
+Test(samplers, borrow_the_spec)
 {
     struct pcs_delay_spec spec = SPEC(&pcs_constant, 0.25);
     struct pcs_delay *delay = pcs_delay_create(&spec, 1, PCS_PURPOSE_COMPUTE, 0, RANKS);
 
     spec.parameters[0] = 9;
-    cr_assert(eq(dbl, pcs_delay_next(delay, 0, 0), 0.25));
+    cr_assert(eq(dbl, pcs_delay_next(delay, 0, 0), 9));
     pcs_delay_destroy(delay);
     pcs_delay_destroy(NULL);
 }

@@ -6,10 +6,15 @@
 
 #include "sim/pcoll/net/engine.h"
 
+static inline double pcoll_copy_in_s(const struct pcoll_costs *costs, size_t bytes)
+{
+    return costs->copy_in_s_per_byte * (double)bytes;
+}
+
 /** A gradient is in the send buffer when its copy has ended, so this time precedes the call. */
 static inline double pcoll_call_s(const struct pcoll_costs *costs, size_t bytes)
 {
-    return costs->call_s + costs->copy_in_s_per_byte * (double)bytes;
+    return costs->call_s + pcoll_copy_in_s(costs, bytes);
 }
 
 static inline double pcoll_take_s(const struct pcoll_costs *costs, size_t bytes)

@@ -19,6 +19,14 @@ static bool post_wake(struct pcoll_runner *r)
     PCOLL_THEN(pcoll_runner_end_call);
 }
 
+static bool wake_helper(struct pcoll_runner *r)
+{
+    const double seconds = pcoll_runner_fetch_wake(r);
+    if (seconds < 0)
+        PCOLL_THEN(pcoll_runner_end_call);
+    PCOLL_AFTER(seconds, post_wake);
+}
+
 /* A blocking call carries out the round that it needs, unless the helper is quicker. Any other
    round that can start now is left to the helper. */
 static bool start_round(struct pcoll_runner *r)
@@ -29,10 +37,7 @@ static bool start_round(struct pcoll_runner *r)
         r->may_drive = false;
         PCOLL_THEN(act_on_data);
     }
-    const double seconds = pcoll_runner_fetch_wake(r);
-    if (seconds < 0)
-        PCOLL_THEN(pcoll_runner_end_call);
-    PCOLL_AFTER(seconds, post_wake);
+    PCOLL_THEN(wake_helper);
 }
 
 static bool post_signal(struct pcoll_runner *r)

@@ -84,7 +84,7 @@ static enum pcs_status run_trial(struct trial *t, struct pcs_error *error)
                                          .places = t->exchange->places,
                                          .body = run_rank,
                                          .argument = t,
-                                         .shares_stack = true,
+                                         .may_share_stack = true,
                                          .stop = t->probe->stop};
     for (int round = 0; round < t->rounds_n; round++)
         t->rounds[round].first_return_s = INFINITY;

@@ -12,7 +12,4 @@ double pcs_estimate_bucket_blocks(const struct pcs_scenario *scaled, int bucket)
 /** @return the blocks of all ranks in a run; 0 for kinds that the engine does not run */
 double pcs_estimate_blocks(const struct pcs_scenario *scenario);
 
-/** @return whether the built-in machine sends those blocks on its fast path */
-bool pcs_estimate_is_fast(const struct pcs_scenario *scenario);
-
 #endif

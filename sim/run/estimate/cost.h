@@ -13,7 +13,7 @@ struct pcs_cost {
     double messages;    /**< simulated one by one */
     double processor_s; /**< on one core of a current server */
     /** The time by which compare chooses its steps. Its results depend on this figure, which
-     *  therefore leaves out the fast path. */
+     *  therefore keeps its rates when the machine gets faster. */
     double planned_s;
     double memory_bytes;  /**< resident, without rows and work tables that the caller keeps */
     double address_bytes; /**< address space, which `ulimit -v` and `ulimit -d` limit */

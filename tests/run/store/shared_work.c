@@ -1,4 +1,4 @@
-/* What buckets, ranks or steps share counts only once in the estimates of time and memory. */
+/* What ranks or steps share counts only once in the estimates of time and memory. */
 #include <stdio.h>
 
 #include <criterion/criterion.h>
@@ -23,19 +23,6 @@ static struct estimate estimate(const char *keys, const char *override)
                                     pcs_estimate_run_s(&scenario, PCS_ON_BUILT_IN)};
     pcs_scenario_fini(&scenario);
     return result;
-}
-
-static double plan_bytes(const char *buckets)
-{
-    return estimate("collective: {kind: sync, bytes: 64MiB, in_turn: true}", buckets).bytes -
-           estimate("collective: {kind: sync, bytes: 64MiB}", buckets).bytes;
-}
-
-Test(shared_work, buckets_share_the_plans_of_the_fast_path)
-{
-    const double bytes = plan_bytes("collective.buckets=2");
-    cr_expect(gt(dbl, bytes, 0));
-    cr_expect(epsilon_eq(dbl, plan_bytes("collective.buckets=50"), bytes, 1));
 }
 
 static double data_s(const char *steps)

@@ -11,9 +11,8 @@ struct creation {
     sg_actor_t handle;
 };
 
-static void run_body(int argc, char *argv[])
+static void run_body(int, char *argv[])
 {
-    (void)argc;
     (void)argv;
     const struct pcs_actor *actor = sg_actor_self_get_data();
     SMPI_thread_create();
@@ -33,9 +32,8 @@ void pcs_actor_start_child(struct pcs_actor *actor, const char *name)
     start(actor->handle, run_body, actor);
 }
 
-static void run_parent(int argc, char *argv[])
+static void run_parent(int, char *argv[])
 {
-    (void)argc;
     (void)argv;
     struct creation *creation = sg_actor_self_get_data();
     creation->handle = sg_actor_init(creation->name, sg_host_self());

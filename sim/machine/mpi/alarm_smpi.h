@@ -5,8 +5,6 @@
 #ifndef PCS_MACHINE_MPI_ALARM_SMPI_H
 #define PCS_MACHINE_MPI_ALARM_SMPI_H
 
-#include <stdbool.h>
-
 #include <simgrid/semaphore.h>
 
 #include "sim/machine/mpi/actors_smpi.h"

@@ -4,8 +4,6 @@
 #ifndef PCS_MACHINE_MPI_LOG_SMPI_H
 #define PCS_MACHINE_MPI_LOG_SMPI_H
 
-#include <stdbool.h>
-
 /**
  * Waits are interrupted by cancelling a receive (wait_smpi.c), and SMPI logs "request cancelled"
  * each time. That is the only message of level info in the category smpi_request, so this raises

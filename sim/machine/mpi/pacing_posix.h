@@ -11,7 +11,6 @@
 #ifndef PCS_MACHINE_MPI_PACING_POSIX_H
 #define PCS_MACHINE_MPI_PACING_POSIX_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /** The state of one wait. */

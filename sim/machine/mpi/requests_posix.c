@@ -3,42 +3,34 @@
 #include <stdlib.h>
 
 /* No message is taken for buffered: then its sender would wait inside MPI. */
-size_t pcs_buffered_below(const struct pcoll_host *host)
+size_t pcs_buffered_below(const struct pcoll_host *)
 {
-    (void)host;
     return 0;
 }
 
-void *pcs_phantom_create(struct pcoll_host *host, size_t bytes)
+void *pcs_phantom_create(struct pcoll_host *, size_t bytes)
 {
-    (void)host;
     return calloc(1, bytes + 1);
 }
 
-void pcs_phantom_destroy(struct pcoll_host *host, void *memory)
+void pcs_phantom_destroy(struct pcoll_host *, void *memory)
 {
-    (void)host;
     free(memory);
 }
 
-size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes)
+size_t pcs_phantom_written(const struct pcoll_host *, size_t bytes)
 {
-    (void)host;
     return bytes;
 }
 
-void pcs_start_receive(struct pcoll_host *host, struct pcs_end *end, bool by_maker)
+void pcs_start_receive(struct pcoll_host *, struct pcs_end *end, bool)
 {
-    (void)host;
-    (void)by_maker;
     if (!is_wake(end))
         MPI_Start(&end->request);
 }
 
-void pcs_start_send(struct pcoll_host *host, struct pcoll_address *to, struct pcs_end *end)
+void pcs_start_send(struct pcoll_host *, struct pcoll_address *, struct pcs_end *end)
 {
-    (void)host;
-    (void)to;
     MPI_Start(&end->request);
 }
 

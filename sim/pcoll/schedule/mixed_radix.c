@@ -8,7 +8,6 @@
  * 2 S (N - 1)/N beta. Folding a remainder R adds 2 (floor(log2 R) + 1) alpha + 2 S R/N beta.
  * For example, 125 nodes take at most 24 steps, where a single ring takes 248.
  */
-#include <stdbool.h>
 
 #include "sim/pcoll/schedule/algorithms.h"
 #include "sim/pcoll/schedule/fold.h"

@@ -6,8 +6,6 @@
 #ifndef PCOLL_SPARSE_COMMONS_H
 #define PCOLL_SPARSE_COMMONS_H
 
-#include <stdbool.h>
-
 #include "sim/pcoll/sparse/entries.h"
 
 /** The latest gather, of one rank or of all. All zero is an empty one. */

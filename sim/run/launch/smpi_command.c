@@ -36,7 +36,7 @@ void pcs_smpi_command_fini(struct pcs_smpi_command *command)
 
 enum pcs_status pcs_smpi_command_report_options(const char *path, struct pcs_error *error)
 {
-    const struct pcs_words no_config = {0};
+    const struct pcs_words no_config = {};
     struct pcs_smpi_command command;
 
     pcs_smpi_command_read(&command);

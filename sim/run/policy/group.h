@@ -7,7 +7,6 @@
 #ifndef PCS_RUN_POLICY_GROUP_H
 #define PCS_RUN_POLICY_GROUP_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 /** Zero-initialised, it holds nothing. */

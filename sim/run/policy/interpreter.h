@@ -4,8 +4,6 @@
 #ifndef PCS_RUN_POLICY_INTERPRETER_H
 #define PCS_RUN_POLICY_INTERPRETER_H
 
-#include <stdbool.h>
-
 #include "sim/base/text/growing_string.h"
 
 #define PCS_POLICY_CRLF_FAULT                                                                      \

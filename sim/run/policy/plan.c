@@ -152,7 +152,7 @@ static int begin_reading(struct pcs_csv_reader *csv, FILE *in, const char *path,
 
 static void warn_of_unread(const struct pcs_csv_reader *csv, const struct pcs_notices *notices)
 {
-    struct pcs_unread_columns unread = {.n = 0};
+    struct pcs_unread_columns unread = {};
     [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
     for (int i = 0; i < csv->width; i++) {

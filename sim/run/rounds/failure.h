@@ -5,7 +5,6 @@
 #define PCS_RUN_ROUNDS_FAILURE_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 
 #include "sim/base/text/error.h"
 

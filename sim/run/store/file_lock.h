@@ -5,8 +5,6 @@
 #ifndef PCS_STORE_FILE_LOCK_H
 #define PCS_STORE_FILE_LOCK_H
 
-#include <stdbool.h>
-
 enum pcs_lock_result {
     PCS_LOCK_HELD,
     PCS_LOCK_BUSY,       /**< another process holds it */

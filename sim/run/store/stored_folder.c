@@ -38,7 +38,7 @@ static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_colu
 /** A spreadsheet may have saved the file. @return whether its row is valid and can be joined */
 static bool read_row(struct pcs_csv_reader *csv, const struct pcs_column *columns)
 {
-    struct pcs_saved_rows rows = {0};
+    struct pcs_saved_rows rows = {};
     struct pcs_summary_row summary;
 
     if (pcs_saved_table_header(csv) < 0 || pcs_rows_select(csv, columns) < 0 ||

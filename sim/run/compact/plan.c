@@ -26,7 +26,7 @@ static int find_shape(struct planner *p, const struct pcs_shape *shape)
     for (size_t i = 0; i < countof(words); i++)
         hash = (hash << 7 | hash >> 57) + words[i];
     int *known = &p->known[hash * 0x9E3779B97F4A7C15U >> (64 - PLACE_BITS)];
-    if (all->shapes_n > 0 && memcmp(&all->shapes[*known], words, sizeof words) == 0)
+    if (all->shapes_n > 0 && memcmp((const char *)&all->shapes[*known], words, sizeof words) == 0)
         return *known;
     pcs_compact_check(all, PCS_GROW(all->shapes, all->shapes_n) < 0 ? PCOLL_EMEMORY : PCOLL_OK);
     memcpy(&all->shapes[all->shapes_n], words, sizeof words);
@@ -36,10 +36,10 @@ static int find_shape(struct planner *p, const struct pcs_shape *shape)
 /* The steps of a rank are contiguous, so they move along to new room. */
 static void make_room(struct planner *p)
 {
-    const size_t used = p->first ? (size_t)(p->next - (char *)p->first) : 0;
+    const size_t used = (size_t)(p->next - (char *)p->first);
     const size_t room = 2 * used + (1 << 16);
     char *memory = pcs_compact_allocate(p->all, room);
-    p->first = used > 0 ? memcpy(memory, p->first, used) : (void *)memory;
+    p->first = memcpy(memory, p->first, used);
     p->next = memory + used;
     p->end = memory + room;
 }
@@ -53,7 +53,7 @@ static void add_step(struct planner *p, const struct pcoll_step *step, int shape
         last->n++;
         return;
     }
-    if (!p->next || (size_t)(p->end - p->next) < p->all->machine.traffic.course_bytes)
+    if ((size_t)(p->end - p->next) < p->all->machine.traffic.course_bytes)
         make_room(p);
     p->last = (void *)p->next;
     *p->last = (struct pcs_steps){step->send_to, step->receive_from, shape, 1};
@@ -102,6 +102,7 @@ static void plan_rank(struct planner *p, int rank)
 void pcs_compact_plan(struct pcs_compact *all)
 {
     struct planner p = {all, .known = pcs_compact_allocate(all, sizeof(int) << PLACE_BITS)};
+    p.next = p.end = (char *)p.known; /* There is no room yet. */
     const struct pcs_kernel *kernel = &all->machine.traffic.kernel;
     for (int rank = 0; rank < all->ranks_n && !pcs_kernel_is_to_stop(kernel); rank++)
         plan_rank(&p, rank);

@@ -101,7 +101,7 @@ static void run_all(void *argument, struct pcoll_host *host)
     all->ranks = pcs_compact_allocate(all, (size_t)all->ranks_n * sizeof *all->ranks);
     all->rests = pcs_compact_allocate(all, (size_t)all->ranks_n * sizeof *all->rests);
     pcs_compact_plan(all);
-    for (int rank = 0; rank < all->ranks_n; rank++)
+    for (int rank = 0; rank < all->ranks_n && !pcs_kernel_is_to_stop(kernel); rank++)
         add_rank(all, rank);
     pcs_kernel_take_turns(kernel, (struct pcs_turns){line_up, go_on, pcs_sharing_settle,
                                                      look_at_events, look_at_line});

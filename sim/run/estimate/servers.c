@@ -5,7 +5,8 @@
 #include "analysis/results/trace.h"
 
 /* Fitted like the constants of estimate_memory.c. */
-#define PAIR_BYTES 800.0 /* of a rank and a server */
+#define PAIR_BYTES 400.0 /* of a rank and a server */
+#define FLOW_BYTES 850.0 /* more, if all gradients of an update travel together */
 #define SMPI_PAIR_BYTES 4000.0
 #define SMPI_BUFFER_BYTES 8192.0 /* the most that each end of a shard touches */
 #define UPDATE_BYTES 110.0
@@ -35,7 +36,7 @@ double pcs_estimate_server_inboxes(const struct pcs_scenario *s, enum pcs_simula
 
     return (double)s->ranks * s->collective.servers *
            (machine == PCS_ON_SMPI ? SMPI_PAIR_BYTES + 2 * fmin(shard, SMPI_BUFFER_BYTES)
-                                   : PAIR_BYTES);
+                                   : PAIR_BYTES + FLOW_BYTES * pcs_arrivals_n(s) / s->ranks);
 }
 
 double pcs_estimate_server_records(const struct pcs_scenario *s, bool has_folder)

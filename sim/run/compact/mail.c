@@ -56,16 +56,11 @@ void pcs_compact_post_signal(struct pcs_compact *all, struct pcs_compact_parcel 
     leave(all, parcel);
 }
 
-/* Those of one instant come in the order of their senders. */
-[[gnu::noinline]] static void deliver_signal(struct pcs_compact *all,
-                                             struct pcs_compact_parcel *parcel)
+/* One poll takes all signals of a port, so their order does not matter. */
+static void deliver_signal(struct pcs_compact *all, struct pcs_compact_parcel *parcel)
 {
-    struct pcs_compact_parcel **place = &all->rests[parcel->to].signals[parcel->port];
-    const double now_s = parcel->flow.since = all->machine.traffic.kernel.now;
-    while (*place && ((*place)->flow.since < now_s || (*place)->from <= parcel->from))
-        place = &(*place)->next;
-    parcel->next = *place;
-    *place = parcel;
+    parcel->next = all->rests[parcel->to].signals[parcel->port];
+    all->rests[parcel->to].signals[parcel->port] = parcel;
     all->ranks[parcel->to].has_signals = true;
     pcs_compact_wake(&all->ranks[parcel->to], true, PCS_WAITS_FOR_MAIL);
 }

@@ -60,7 +60,6 @@ struct pcs_compact_rank {
     enum : uint8_t { PCS_HAS_LEFT, PCS_IS_LEAVING, PCS_HAS_LEFT_UNSEEN } departure;
     uint8_t reasons[2]; /**< an enum pcs_reason for the application and for the helper */
     bool wants_block, has_signals;
-    bool is_marked; /**< The core may have work for the helper. */
 };
 static_assert(sizeof(struct pcs_compact_rank) == 2 * (size_t)PCS_CACHE_LINE);
 

@@ -98,7 +98,6 @@ static void submit(struct pcoll_runner *r)
     if (call.lost)
         all_of(r)->spec.observer.lost(rest->record.of_bucket, call.lost_step);
     observe_initiated(all_of(r), rest);
-    rank_of(r)->is_marked = true;
 }
 
 static bool make_call(struct pcoll_runner *r)
@@ -174,7 +173,6 @@ static inline void go_to(struct pcoll_runner *r, const struct pcs_steps *steps)
                         rest->core.last_stale);
     rest->has_initiated = false;
     rank->driver = PCS_BY_NOBODY;
-    rank->is_marked = true;
     pcs_compact_wake(rank, false, PCS_WAITS_FOR_NOTICE);
     return (struct pcoll_work){.kind = PCOLL_WORK_PUBLISH};
 }
@@ -258,9 +256,10 @@ bool pcs_compact_poll(struct pcoll_runner *r)
     PCOLL_THEN(begin_poll);
 }
 
+/* A call gives the helper no work while it carries out the only round. */
 bool pcoll_runner_is_undisturbed(struct pcoll_runner *r)
 {
-    return !r->is_helper || !(rank_of(r)->has_signals || rank_of(r)->is_marked);
+    return !r->is_helper || !rank_of(r)->has_signals;
 }
 
 void pcoll_runner_visit_again(struct pcoll_runner *r)
@@ -272,7 +271,6 @@ bool pcoll_runner_visit_next(struct pcoll_runner *r)
 {
     const bool visits = pcs_compact_rest(r)->has_acted;
     pcs_compact_rest(r)->has_acted = false;
-    rank_of(r)->is_marked &= !visits;
     return visits;
 }
 

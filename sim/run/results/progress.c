@@ -1,6 +1,6 @@
 #include "sim/run/results/progress.h"
 
-#include <math.h>
+#include <sys/param.h>
 
 /* The share is passed on when it has grown by this part of itself, or is complete. */
 #define NOTICEABLE 1.002
@@ -24,5 +24,5 @@ void pcs_progress_add_steps(struct pcs_run_progress *progress, uint64_t steps)
         progress->expected_blocks > 0 ? (double)progress->blocks / progress->expected_blocks : 0;
     /* The expected blocks are an estimate, so they may lead by one round at most. */
     const double most = by_steps + (double)pcs_round_steps(&s->collective) / s->steps;
-    pcs_progress_set(progress, fmin(fmax(by_steps, fmin(by_blocks, most)), 1));
+    pcs_progress_set(progress, MIN(MAX(by_steps, MIN(by_blocks, most)), 1));
 }

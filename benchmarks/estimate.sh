@@ -24,17 +24,17 @@ measure() {
 }
 
 echo 'estimated_MiB measured_MiB  ratio  run'
-measure built-in ranks=6000 collective.{kind=majority,bytes=256} platform.model=fat-tree
+measure built-in ranks=30000 collective.{kind=majority,bytes=256} platform.{model=fat-tree,levels=3}
 measure built-in ranks=40000 steps=2 platform.model=fat-tree platform.levels=3
-measure built-in ranks=9000 collective.kind=pipe-sgd platform.groups=30
-measure built-in ranks=16384 collective.{kind=sync,bytes=1GB} platform.preset=h100-ndr
-measure built-in ranks=8192 collective.kind=backup-workers platform.model=fat-tree
-measure built-in ranks=5000 collective.kind=sync barrier=true
-measure built-in ranks=1024 steps=2 collective.{kind=parameter-server,servers=16}
+measure built-in ranks=40000 steps=2 collective.kind=pipe-sgd
+measure built-in ranks=32768 collective.{kind=sync,bytes=1GB} platform.preset=h100-ndr
+measure built-in ranks=12000 collective.kind=backup-workers platform.model=fat-tree
+measure built-in ranks=12000 collective.kind=sync barrier=true
+measure built-in ranks=6000 steps=2 collective.{kind=parameter-server,servers=32}
 measure built-in ranks=256 collective.{kind=dense-ovlp,buckets=120,in_turn=true}
 measure built-in ranks=2048 steps=500 collective.kind=diloco output.trace=rounds
 measure built-in ranks=8192 collective.{kind=wagma,group=4}
-measure built-in ranks=8192 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
+measure built-in ranks=16384 steps=4 collective.{kind=hierarchical-sgd,levels=2x8/4xall,bytes=64}
 measure built-in ranks=3500 steps=2 collective.{kind=d-psgd,blocks=161}
 measure built-in ranks=8192 steps=16 collective.kind=sgp
 measure built-in ranks=32 collective.{kind=d-psgd,payload=real,bytes=2MB}

@@ -128,6 +128,15 @@ Test(thousand, every_schedule_is_compact)
     compare_schedules(16, 100);
 }
 
+/* The helper of rank 1 hears of nothing but its end, whose events meet the last block's instant. */
+Test(quick, agree_on_a_helper_without_work)
+{
+    cr_expect(compare("{format: 2, ranks: 2, steps: 6, seed: 747676, placement: random, "
+                      "platform: {preset: edr-fat-tree}, collective: {kind: majority, bytes: 0, "
+                      "schedule: rabenseifner, max_staleness: 1, late: replace}, " BUSY
+                      "}") == COMPACT);
+}
+
 /* Only so many ranks make them look ahead, at events with equal dates and at others. */
 Test(quick, agree_on_many_ranks)
 {

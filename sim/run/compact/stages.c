@@ -90,7 +90,8 @@ bool pcoll_runner_end_call(struct pcoll_runner *r)
     PCOLL_THEN(pcs_compact_rest(r)->after_call);
 }
 
-static void submit(struct pcoll_runner *r)
+/* Not inlined, because no local variable may outlive a tail call. */
+[[gnu::noinline]] static void submit(struct pcoll_runner *r)
 {
     struct pcs_compact_rest *rest = pcs_compact_rest(r);
     struct pcoll_call call;
@@ -251,9 +252,10 @@ void pcoll_runner_release_block(struct pcoll_runner *r)
 
 /* ---- the helper ------------------------------------------------------------------------------ */
 
+/* A helper waits in its first poll from the start. */
 bool pcs_compact_poll(struct pcoll_runner *r)
 {
-    PCOLL_THEN(begin_poll);
+    PCOLL_THEN(poll_next);
 }
 
 /* A call gives the helper no work while it carries out the only round. */

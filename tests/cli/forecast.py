@@ -131,7 +131,7 @@ class Forecast(Case):
         sparse = [*command, "--set=collective.kind=oktopk"]
         [scale] = re.findall(r"platform.scale: (\d+)", self.refused(*sparse))
         self.pcollsim(*sparse, f"--set=platform.scale={scale}")
-        for other in ("collective.payload=real", "ranks=8192"):
+        for other in ("collective.payload=real", "ranks=16384"):
             self.assertNotIn("platform.scale", self.refused(*command, "--set", other))
 
 

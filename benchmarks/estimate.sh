@@ -42,9 +42,9 @@ measure built-in ranks=24 collective.{kind=backup-workers,payload=real,bytes=2MB
 measure built-in ranks=16 steps=40000 collective.bytes=8 output.trace=summary \
     'workload.delay={distribution: linear-skew, step: 9ms}'
 for kind in topka gaussiank topkdsa gtopk oktopk; do
-    measure built-in ranks=40 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=10MB}
+    measure built-in ranks=48 steps=4 gradients.values=laplace collective.{kind=$kind,bytes=10MB}
 done
-measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=5MB,density=3%}
+measure built-in ranks=32 collective.{kind=majority,sparse=topka,late=replace,bytes=8MB,density=3%}
 for kind in sync topka oktopk; do
     measure built-in ranks=16 steps=6 "collective={kind: $kind}" \
         train.{model=perceptron,hidden=1200,points=256,batch=32,eval_points=16,momentum=0.9}

@@ -9,17 +9,18 @@ import sys
 from pathlib import Path
 
 USES = {
+    "sim/base/processor": [],
     "sim/base/text": [],
     "sim/base/system": ["sim/base/text"],
     "sim/base/csv": ["sim/base/system"],
     "sim/base/yaml": ["sim/base/system"],
     "sim/base/version": ["sim/base/system"],
     "sim/kinds": [],
-    "sim/pcoll": [],
+    "sim/pcoll": ["sim/base/processor"],
     "sim/kinds/rules": ["sim/kinds", "sim/pcoll", "sim/base/text"],
     "sim/scenario/schedule_file": ["sim/pcoll", "sim/base/csv"],
     "sim/bindings/python": ["sim/kinds/rules"],
-    "workloads": ["sim/base/csv", "sim/base/yaml"],
+    "workloads": ["sim/base/csv", "sim/base/processor", "sim/base/yaml"],
     "workloads/import": ["workloads"],
     "platforms": ["workloads"],
     "platforms/simgrid": ["platforms"],

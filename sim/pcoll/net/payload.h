@@ -6,7 +6,7 @@
 
 #include "sim/pcoll/net/engine.h"
 
-/** malloc() for a vector that messages are sent from. */
+/** malloc() for a vector that messages are sent from, or that is scanned often. */
 void *pcoll_payload_allocate(size_t bytes);
 
 /** @return bytes of one element */

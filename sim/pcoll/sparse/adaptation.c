@@ -13,7 +13,7 @@ static const struct pcoll_adaptation_row rows[] = {
                          .cap = 4.0 / 3,
                          .cap_raise = 1.03,
                          .cap_steps = 5,
-                         .fit = {3.0 / 4, 5.0 / 4, 1.02, 1.02},
+                         .fit = {3.0 / 4, PCOLL_FIT_RANGE_MAX, 1.02, 1.02},
                          .fit_goal = 3.0 / 4,
                          .fit_steps = 20},
     [PCOLL_ADAPT_LSTM] = {.local = {3.0 / 4, 5.0 / 4, 1.012, 1.012},

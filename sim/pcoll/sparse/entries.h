@@ -26,14 +26,27 @@ struct pcoll_entries {
 };
 
 struct pcoll_host;
+struct pcoll_packed;
 
 /** @return entries->at, with room for @p n entries; what is there stays. Without memory the run
  *  ends: pcoll_host_abort() */
 struct pcoll_entry *pcoll_room(struct pcoll_host *host, struct pcoll_entries *entries, size_t n);
 
+/** @return @p value or zero, without a branch that would be unpredictable */
+static inline float pcoll_value_if(bool condition, float value)
+{
+    union {
+        float value;
+        uint32_t bits;
+    } result = {value};
+    result.bits &= -(uint32_t)condition;
+    return result.value;
+}
+
 /** A vector of n elements to read: dense, or the entries that are there, all others being zero. */
 struct pcoll_sparse_view {
-    const float *dense; /**< n values; NULL: entries */
+    const float *dense;                /**< the stored values; NULL: entries */
+    const struct pcoll_packed *packed; /**< knows the indices of `dense`; NULL: it has all n */
     const struct pcoll_entry *entries;
     size_t stored; /**< how many values or entries are there */
     uint32_t n;
@@ -45,6 +58,7 @@ static inline float pcoll_view_value(const struct pcoll_sparse_view *view, size_
     return view->dense ? view->dense[i] : view->entries[i].value;
 }
 
+/** In a packed view, pcoll_packed_locate() must still turn the result into an index. */
 static inline uint32_t pcoll_view_index(const struct pcoll_sparse_view *view, size_t i)
 {
     return view->dense ? (uint32_t)i : view->entries[i].index;
@@ -72,14 +86,14 @@ size_t pcoll_entries_add(const struct pcoll_entry *a, size_t a_n, const struct p
                          size_t b_n, struct pcoll_entry *out);
 
 /**
- * Add @p n sorted lists that stand one after the other in @p lists, which becomes their sum:
- * neighbours first, then neighbouring sums, so that each entry is copied about log2(n) times.
+ * Add @p n sorted lists that stand one after the other in @p lists, which becomes their sum.
+ * Each element is added up in double precision, and rounded once.
  *
- * @param sizes  entries of each list; overwritten
- * @param work   room for as many entries as there are
+ * @param sizes  entries of each list
+ * @param work   takes the memory of the lists in exchange for its own
  */
-void pcoll_entries_sum(struct pcoll_entries *lists, uint32_t *sizes, int n,
-                       struct pcoll_entries *work);
+void pcoll_entries_sum(struct pcoll_host *host, struct pcoll_entries *lists, const uint32_t *sizes,
+                       int n, struct pcoll_entries *work);
 
 /** Keep those of @p a that have an index of @p kept (both sorted), with their value in @p a. */
 void pcoll_entries_intersect(struct pcoll_entries *a, const struct pcoll_entries *kept);

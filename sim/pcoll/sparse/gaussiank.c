@@ -10,17 +10,19 @@
  * the threshold, one set of constants for each model, are an option (adaptation.c).
  * Departure: selects what reaches the threshold, where the published code asks for more.
  */
+#include <stdlib.h>
+
 #include "sim/pcoll/sparse/sparse_internal.h"
 
 /* Corrections until the number is in the range, or has reached the goal from below. */
-static float corrected(struct pcoll_sparse *s, const struct pcoll_sparse_view *vector,
+static float corrected(struct pcoll_sparse *s, const struct pcoll_sparse_view *largest,
                        float threshold)
 {
     const struct pcoll_adaptation_row *row = pcoll_adaptation_row(s->spec.adaptation);
     const double k = s->spec.k;
     double low = row->fit.low;
     for (int i = 0; i < row->fit_steps; i++) {
-        const double count = (double)pcoll_select_count(vector, threshold);
+        const double count = (double)pcoll_select_count(largest, threshold);
         pcoll_sparse_charge_scan(s, s->spec.n);
         if (count < low * k) {
             threshold = (float)((double)threshold / row->fit.lower);
@@ -39,9 +41,15 @@ void pcoll_gaussiank_call(struct pcoll_sparse *s, const struct pcoll_sparse_view
 {
     const double n = s->spec.n;
     float threshold = pcoll_select_gaussian(vector, n > 0 ? s->spec.k / n : 0);
+    /* No correction tells counts above this one apart, so the largest elements stand for all. */
+    const size_t enough = (size_t)(PCOLL_FIT_RANGE_MAX * s->spec.k) + 1;
+    struct pcoll_entries candidates = pcoll_select_candidates(vector, enough);
+    const struct pcoll_sparse_view few = pcoll_sparse_view_of(s, &candidates);
     pcoll_sparse_charge_scan(s, s->spec.n);
     if (s->spec.k > 0 && s->spec.k < s->spec.n)
-        threshold = corrected(s, vector, threshold);
-    pcoll_sparse_select_reaching(s, vector, s->spec.n, threshold, &s->local);
+        threshold = corrected(s, few.stored >= enough ? &few : vector, threshold);
+    const bool has_all = pcoll_select_count(&few, threshold) < few.stored;
+    pcoll_sparse_select_reaching(s, has_all ? &few : vector, s->spec.n, threshold, &s->local);
+    free(candidates.at);
     pcoll_sparse_gather_sum(s, result);
 }

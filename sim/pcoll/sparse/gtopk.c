@@ -43,10 +43,10 @@ static void split(struct pcoll_sparse *s, struct pcoll_entries *merged)
     /* Sums to 0 are cut, too, and nothing is lost with them. */
     size_t rest_n = 0, kept = 0;
     for (size_t i = 0; i < merged->n; i++) {
-        if (kept < s->sum.n && s->sum.at[kept].index == merged->at[i].index)
-            kept++;
-        else
-            merged->at[rest_n++] = merged->at[i];
+        const bool is_kept = kept < s->sum.n && s->sum.at[kept].index == merged->at[i].index;
+        merged->at[rest_n] = merged->at[i]; /* A branch would be unpredictable. */
+        rest_n += !is_kept;
+        kept += is_kept;
     }
     pcoll_room(s->host, &s->region, s->returned.n + rest_n);
     s->region.n =

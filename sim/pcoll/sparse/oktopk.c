@@ -55,9 +55,17 @@ static void select_local(struct pcoll_sparse *s, const struct pcoll_sparse_view 
         s->local_threshold = pcoll_sparse_select_top(s, vector, s->spec.n, &s->local);
         return;
     }
+    /* The threshold can only rise, so one scan of the vector finds all that any count needs. */
+    const float threshold = s->local_threshold;
+    pcoll_sparse_select_reaching(s, vector, 0, threshold, &s->local);
+    const struct pcoll_sparse_view reaching = pcoll_sparse_view_of(s, &s->local);
     if (!selects_all(s))
-        cap(s, vector);
-    pcoll_sparse_select_reaching(s, vector, s->spec.n, s->local_threshold, &s->local);
+        cap(s, &reaching);
+    if (s->local_threshold > threshold) {
+        pcoll_sparse_select_reaching(s, &reaching, 0, s->local_threshold, &s->work);
+        pcoll_entries_swap(&s->local, &s->work);
+    }
+    pcoll_sparse_charge_scan(s, s->spec.n);
 }
 
 /* ---- regions --------------------------------------------------------------------------------- */

@@ -28,6 +28,14 @@ bool pcoll_select_is_finite(const struct pcoll_sparse_view *view);
 size_t pcoll_select_top(const struct pcoll_sparse_view *view, size_t k, struct pcoll_entry *out,
                         float *threshold);
 
+/**
+ * A sample gives a magnitude that somewhat more than @p k elements are likely to reach.
+ *
+ * @return all of these elements, or none if they are too many or would save no time.
+ *         The caller frees them.
+ */
+struct pcoll_entries pcoll_select_candidates(const struct pcoll_sparse_view *view, size_t k);
+
 /** @return how many elements differ from zero and reach @p threshold in magnitude */
 size_t pcoll_select_count(const struct pcoll_sparse_view *view, float threshold);
 

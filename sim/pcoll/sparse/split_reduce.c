@@ -71,7 +71,6 @@ void pcoll_sparse_split_reduce(struct pcoll_sparse *s)
     for (int d = 0; d < s->ranks; d++)
         total += s->in_sizes[d];
     pcoll_room(s->host, &s->region, total);
-    pcoll_room(s->host, &s->work, total);
     s->region.n = s->in_sizes[0];
     memcpy(s->region.at, s->local.at + s->cuts[s->rank], s->region.n * sizeof *s->region.at);
     uint64_t received = 0;
@@ -82,5 +81,5 @@ void pcoll_sparse_split_reduce(struct pcoll_sparse *s)
     }
     pcoll_sparse_charge_sum(s, received);
     pcoll_host_charge(s->host, s->spec.costs.region_copy_s_per_byte * (double)region_bytes);
-    pcoll_entries_sum(&s->region, s->in_sizes, s->ranks, &s->work);
+    pcoll_entries_sum(s->host, &s->region, s->in_sizes, s->ranks, &s->work);
 }

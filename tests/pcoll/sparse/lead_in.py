@@ -14,7 +14,7 @@ RANKS, K = 8, 400
 OFTEN = "--set=collective.tau_prime=8"
 LENGTHS = 4_000_000, 400_000_000
 # The elements, k, the gradients, and what all ranks send.
-WORDS = [(70_001, 707, {"skew": 3}, 333546), (900_007, 611, {"skew": 6, "overlap": 0.5}, 278646)]
+WORDS = [(70_001, 707, {"skew": 3}, 332436), (900_007, 611, {"skew": 6, "overlap": 0.5}, 271762)]
 
 
 class LeadIn(Case):
@@ -75,7 +75,7 @@ class Costs(Case):
         return float(re.search(r"(?m)^all +(\S+)", text)[1]), text.splitlines()[-1]
 
     def test_each_element_gets_its_earlier_value_once(self):
-        """The words are those of release 2.0.0, which had a bit for every element."""
+        """The words come from a version that finds the value and the bit by division."""
         for elements, k, gradients, words in WORDS:
             self.pcollsim("run", self.job(elements, k, 5, 24, **gradients), "-o", "out", "--force")
             self.assertEqual(sum(int(row["words_sent"]) for row in read("out/sparse.csv")), words)

@@ -10,9 +10,15 @@
 #include <criterion/criterion.h>
 #include <criterion/new/assert.h>
 
+#include "sim/pcoll/net/host.h"
 #include "tests/helpers/sparse_ranks.h"
 
 #define N 500
+
+void pcoll_host_abort(struct pcoll_host *, const char *)
+{
+    abort();
+}
 
 /* Magnitudes of many orders, denormal ones too, with ties and zeros. */
 static void fill(float *values, uint32_t seed)
@@ -134,7 +140,7 @@ Test(entries, sum_as_dense_vectors_do)
 {
     static struct pcoll_entry memory[2][40 * 64];
     for (uint32_t lists_n = 1; lists_n < 40; lists_n++) {
-        struct pcoll_entries lists = {.at = memory[0]}, work = {.at = memory[1]};
+        struct pcoll_entries lists = {.at = memory[0]}, work = {memory[1], 0, 40 * 64};
         float expected[64] = {0}, got[64];
         uint32_t sizes[40];
         for (uint32_t l = 0; l < lists_n; l++) {
@@ -148,7 +154,7 @@ Test(entries, sum_as_dense_vectors_do)
             }
             sizes[l] = (uint32_t)(lists.n - first);
         }
-        pcoll_entries_sum(&lists, sizes, (int)lists_n, &work);
+        pcoll_entries_sum(NULL, &lists, sizes, (int)lists_n, &work);
         for (size_t i = 1; i < lists.n; i++)
             cr_assert(lt(u32, lists.at[i - 1].index, lists.at[i].index));
         const struct pcoll_sparse_view view = pcoll_view_of_entries(lists.at, lists.n, 64);

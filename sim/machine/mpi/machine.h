@@ -63,8 +63,8 @@ size_t pcs_buffered_below(const struct pcoll_host *host);
 void *pcs_phantom_create(struct pcoll_host *host, size_t bytes);
 void pcs_phantom_destroy(struct pcoll_host *host, void *memory);
 
-/** @return how many bytes MPI writes at most where a phantom message of up to @p bytes comes in */
-size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes);
+/** @return how many bytes MPI writes at most where a phantom message of @p bytes comes in */
+size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes, bool or_fewer);
 
 /** Start the receive of an inbox's end. @p by_maker: by the actor that has made the request */
 void pcs_start_receive(struct pcoll_host *host, struct pcs_end *end, bool by_maker);

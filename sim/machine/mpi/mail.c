@@ -120,7 +120,8 @@ static bool add_end(struct pcoll_host *host, struct pcoll_inbox *inbox)
     if (!end)
         return false;
     end->capacity = capacity;
-    end->wire = malloc(inbox->phantom ? pcs_phantom_written(host, capacity) : capacity);
+    end->wire =
+        malloc(inbox->phantom ? pcs_phantom_written(host, capacity, inbox->has_shorter) : capacity);
     if (!end->wire) {
         free(end);
         return false;

@@ -11,15 +11,16 @@
 #include <stdlib.h>
 
 #include <smpi/smpi.h>
+#include <xbt/config.h>
 
 #include "sim/machine/mpi/machine.h"
 #include "sim/pcoll/core/wire.h"
 
-#define SHARED_FROM 4096
-
-/* SMPI scans the headers of a slab for each message, so more slots would cost time. */
+/* SMPI scans the headers of a slab for each message, so more slots would cost time. It also copies
+   them all, so each receiver needs room for them. */
 #define SLOTS 64
-#define STRIDE (SHARED_FROM / SLOTS)
+#define STRIDE 24
+#define SHARED_FROM (SLOTS * STRIDE)
 _Static_assert(sizeof(struct pcoll_header) < STRIDE, "shared bytes separate the headers");
 
 struct pcs_phantom_slab {
@@ -28,6 +29,21 @@ struct pcs_phantom_slab {
     uint64_t used; /* a bit for each slot */
     struct pcs_phantom_slab *next;
 };
+
+/* SMPI maps one piece of real memory again and again, and a process may have 65,530 mappings. */
+void pcs_phantom_configure(uint64_t most_bytes)
+{
+    constexpr double STANDARD_PIECE = 1 << 20;
+    constexpr double PIECES_MAX = 16; /* of a buffer */
+    double piece = STANDARD_PIECE;
+
+    while (PIECES_MAX * piece < (double)most_bytes)
+        piece *= 2;
+    if (sg_cfg_get_double("smpi/shared-malloc-blocksize") == STANDARD_PIECE)
+        sg_cfg_set_double("smpi/shared-malloc-blocksize", piece);
+    /* With another setting SMPI would copy, and free, shared blocks as if they were not. */
+    sg_cfg_set_string("smpi/shared-malloc", "global");
+}
 
 static struct pcs_phantom_slab *create_slab(size_t bytes)
 {
@@ -106,9 +122,10 @@ void *pcs_phantom_vector(struct pcoll_host *host, size_t bytes)
 }
 
 /* Shared bytes are not copied. Those of a buffered message are: it is private, whatever it was. */
-size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes)
+size_t pcs_phantom_written(const struct pcoll_host *host, size_t bytes, bool or_fewer)
 {
     const size_t buffered = pcs_buffered_below(host);
-    const size_t copied = buffered > SHARED_FROM ? buffered : SHARED_FROM;
+    const bool may_be_buffered = or_fewer || bytes < buffered;
+    const size_t copied = may_be_buffered && buffered > SHARED_FROM ? buffered : SHARED_FROM;
     return bytes < copied ? bytes : copied;
 }

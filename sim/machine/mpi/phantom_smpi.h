@@ -4,9 +4,14 @@
 #ifndef PCS_MACHINE_MPI_PHANTOM_SMPI_H
 #define PCS_MACHINE_MPI_PHANTOM_SMPI_H
 
+#include <stdint.h>
+
 #include "sim/pcoll/net/host.h"
 
 struct pcs_phantom_slab;
+
+/** Set SMPI's options for buffers of up to so many bytes, before the first one is created. */
+void pcs_phantom_configure(uint64_t most_bytes);
 
 /** @return the list of slabs, which is empty at first */
 struct pcs_phantom_slab **pcs_host_phantom_slabs(struct pcoll_host *host);

@@ -18,7 +18,7 @@ void pcs_phantom_destroy(struct pcoll_host *, void *memory)
     free(memory);
 }
 
-size_t pcs_phantom_written(const struct pcoll_host *, size_t bytes)
+size_t pcs_phantom_written(const struct pcoll_host *, size_t bytes, bool)
 {
     return bytes;
 }

@@ -4,7 +4,6 @@
  * this file that holds it.
  */
 #include <dlfcn.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,10 +11,13 @@
 /* SMPI names the original file in argv[0], and not the copy. */
 [[gnu::visibility("default")]] int main(int argc, char *argv[])
 {
-    char self[PATH_MAX], path[PATH_MAX + sizeof ".so"];
+    char *self = realpath(argv[0], nullptr), *path = nullptr;
 
-    snprintf(path, sizeof path, "%s.so", realpath(argv[0], self) ? self : argv[0]);
+    if (asprintf(&path, "%s.so", self ? self : argv[0]) < 0)
+        abort();
     void *library = dlopen(path, RTLD_LAZY | RTLD_LOCAL);
+    free(path);
+    free(self);
     const void *symbol = library ? dlsym(library, "main") : nullptr;
     typeof(main) *run;
     if (!symbol) {

@@ -77,10 +77,6 @@ call 0 run "c \$d/user.yaml" --dry-run
 same user user/result
 
 # Phantom gradients above SMPI's piece of 1 MiB.
-call 0 run small.yaml --dry-run --set collective.kind=mpi --set collective.bytes=1MiB
-if grep -q blocksize out; then fail "1 MiB needs no larger pieces"; fi
-call 0 run small.yaml --dry-run --set collective.kind=mpi --set collective.bytes=4MiB
-says out ' --cfg=smpi/shared-malloc-blocksize:8388608 '
 call 0 run small.yaml --set collective.kind=mpi --set collective.bytes=4MiB --set steps=2 -o large
 call 0 run small.yaml --machine smpi --set collective.bytes=4MiB --set steps=2 -o large-solo
 # Also by hand with a setting under which SMPI would copy them.

@@ -3,7 +3,7 @@
 . "$PCS_SOURCE/tests/helpers/common.sh"
 mkdir -p prefix/{bin,libexec/pcollsim,share}
 cp "$pcollsim" prefix/bin
-cp "$PCS_BUILD/pcollsim-rank" prefix/libexec/pcollsim
+cp "$PCS_BUILD"/pcollsim-rank{,.so} prefix/libexec/pcollsim
 ln -s "$("$pcollsim" --data)" prefix/share/pcollsim
 pcollsim=$PWD/prefix/bin/pcollsim
 

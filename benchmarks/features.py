@@ -37,16 +37,19 @@ KINDS: dict[str, dict[str, Any]] = {
 LARGE_RANKS = {"built-in": 128, "rounds": 2048, "smpi": 16}
 PYTHON_SWEEP = ("import pcollsim, sys; pcollsim.sweep(sys.argv[1], output='out', repeat=4, "
                 "vary={'collective.kind': ['sync', 'solo', 'majority']})")
+SMPIRUN = ('pcollsim platform "$1" -o net.xml --hostfile net.hosts && smpirun -np "$2" -platform '
+           'net.xml -hostfile net.hosts "$(pcollsim --rank-program)" "$1" -o out')
 
 
 class Case(NamedTuple):
     name: str
-    arguments: list[str]  # of pcollsim, or of Python if the first is -c
+    arguments: list[str]  # of pcollsim, or a whole command if the first is Python or sh
     preparation: Sequence[str] = ()  # an untimed command of the same program
 
 
 class Usage(NamedTuple):
     time_s: float
+    wall_s: float
     memory_mib: float
     messages: int  # 0 unless it is a run that counts them
 
@@ -100,7 +103,7 @@ def commands() -> Iterator[Case]:
             "format": 2, "scenario": scenario, "repeat": 4,
             "vary": {"collective.kind": ["sync", "solo", "majority"]}})
         yield Case(f"sweep, {ranks} ranks", ["sweep", sweep, "-o", "out"])
-        yield Case(f"sweep from Python, {ranks} ranks", ["-c", PYTHON_SWEEP, scenario])
+        yield Case(f"sweep from Python, {ranks} ranks", [sys.executable, "-c", PYTHON_SWEEP, scenario])
         stored = f"stored-{ranks}"
         for options in "--detail", "--format=wide", "--format=html", "--plots=out":
             yield Case(f"report {options}, {ranks} ranks", ["report", stored, options],
@@ -110,6 +113,33 @@ def commands() -> Iterator[Case]:
         yield Case(f"compare, {ranks} ranks", ["compare", log, "-o", "out"])
         yield Case(f"compare on a named network, {ranks} ranks",
                    ["compare", log, "--platform=a100-hdr", "--gradient=1GB", "-o", "out"])
+
+
+def heavy() -> Iterator[Case]:
+    """These take minutes. Their names begin with "heavy"."""
+    def run(name: str, ranks: int, steps: int, **collective: Any) -> Case:
+        file = write(f"{name}.yaml", {**job("solo", ranks), "steps": steps,
+                                      "collective": collective})
+        return Case(f"heavy: {name}", ["run", file, "-o", "out"])
+
+    for kind in "topka", "topkdsa", "gtopk", "gaussiank", "oktopk":
+        yield run(f"{kind}, 4 million elements", 64, 16, kind=kind, elements=4_000_000)
+    yield run("sparse majority, 4 million elements", 64, 16, kind="majority", sparse="topka",
+              late="replace", elements=4_000_000)
+    for size in "1MB", "100MB":
+        yield run(f"50 buckets of {size} in all", 200, 4, kind="solo", bytes=size, buckets=50)
+        yield run(f"200 servers of {size} in all", 200, 4, kind="parameter-server", bytes=size,
+                  servers=200)
+    for ranks in 600, 2048:
+        file = write(f"smpirun-{ranks}.yaml", {**job("solo", ranks), "steps": 3})
+        yield Case(f"heavy: smpirun, {ranks} ranks", ["sh", "-c", SMPIRUN, "sh", file, str(ranks)])
+    sweep = write("settings.yaml", {
+        "format": 2, "scenario": {**job("solo", 4), "steps": 20}, "repeat": 3,
+        "vary": {"collective.kind": ["sync", "solo", "majority"], "ranks": [4, 8, 12, 16, 24],
+                 "collective.bytes": [65536 * 4 ** i for i in range(6)],
+                 "workload.compute.shape": list(range(2, 12))}})
+    yield Case("heavy: report --plots, 900 settings", ["report", "settings", "--plots=out"],
+               ["sweep", sweep, "-o", "settings"])
 
 
 class Build:
@@ -125,11 +155,12 @@ class Build:
     def execute(self, arguments: Sequence[str]) -> Optional[Usage]:
         """Returns None if the program refuses the job, as `rounds` does with some kinds."""
         shutil.rmtree(self.directory / "out", ignore_errors=True)
-        command = [sys.executable if arguments[0] == "-c" else self.program, *arguments]
+        is_whole = arguments[0] in (sys.executable, "sh")
+        command = arguments if is_whole else [self.program, *arguments]
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
         # GNU time is needed because a child of Python would inherit the interpreter's peak.
-        done = subprocess.run(["time", "-f", "%M", "-o", "peak", *command], cwd=self.directory,
-                              env=self.environment, stdout=subprocess.DEVNULL,
+        done = subprocess.run(["time", "-f", "%e %M", "-o", "usage", *command],
+                              cwd=self.directory, env=self.environment, stdout=subprocess.DEVNULL,
                               stderr=subprocess.PIPE, text=True, check=False)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
         if done.returncode == 2 and arguments[0] == "run":
@@ -137,8 +168,9 @@ class Build:
         if done.returncode != 0:
             sys.exit(f"{done.stderr}{self.program} failed on: {' '.join(arguments)}")
         summary = self.directory / "out/summary.csv"
+        wall_s, peak_kib = map(float, (self.directory / "usage").read_text().split())
         return Usage(after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
-                     int((self.directory / "peak").read_text()) / 1024,
+                     wall_s, peak_kib / 1024,
                      int(read(summary)[0]["messages"] or 0) if summary.exists() else 0)
 
 
@@ -164,8 +196,10 @@ def measure(case: Case, builds: list[Build]) -> list[Usage]:
 
 def print_results(results: dict[str, list[Usage]]) -> None:
     ratios = {name: new.time_s / old.time_s for name, (new, old) in results.items()}
-    print_table(["case"], ["this / other", "this, s", "other, s", "this, MiB", "other, MiB"], (
+    figures = [f"{build}, {unit}" for unit in ("s", "wall s", "MiB") for build in ("this", "other")]
+    print_table(["case"], ["this / other", *figures], (
         [name, f"{ratios[name]:.2f}", *(f"{each.time_s:.3f}" for each in results[name]),
+         *(f"{each.wall_s:.2f}" for each in results[name]),
          *(f"{each.memory_mib:.0f}" for each in results[name])]
         for name in sorted(ratios, key=ratios.__getitem__, reverse=True)))
     large = f", built-in, {LARGE_RANKS['built-in']} ranks"
@@ -185,7 +219,7 @@ def main() -> None:
         os.chdir(work)
         builds = [Build(Path(program), name)
                   for program, name in zip(options.programs, ("this", "other"))]
-        results = {case.name: measure(case, builds) for case in (*runs(), *commands())
+        results = {case.name: measure(case, builds) for case in (*runs(), *commands(), *heavy())
                    if re.search(options.pattern, case.name)}
     print_results({name: usages for name, usages in results.items() if usages})
     print("Refused by both:",

@@ -103,7 +103,8 @@ def commands() -> Iterator[Case]:
             "format": 2, "scenario": scenario, "repeat": 4,
             "vary": {"collective.kind": ["sync", "solo", "majority"]}})
         yield Case(f"sweep, {ranks} ranks", ["sweep", sweep, "-o", "out"])
-        yield Case(f"sweep from Python, {ranks} ranks", [sys.executable, "-c", PYTHON_SWEEP, scenario])
+        yield Case(f"sweep from Python, {ranks} ranks",
+                   [sys.executable, "-c", PYTHON_SWEEP, scenario])
         stored = f"stored-{ranks}"
         for options in "--detail", "--format=wide", "--format=html", "--plots=out":
             yield Case(f"report {options}, {ranks} ranks", ["report", stored, options],

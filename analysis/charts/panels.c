@@ -155,6 +155,8 @@ void pcs_panels_begin_page(const struct pcs_panel_page *page, int number, FILE *
 {
     const double width = pcs_panels_width(page), height = pcs_panels_height(page);
 
+    if (number == 1 && page->panels->n > PCS_PANELS_PER_PAGE)
+        fputs("\npng_zoom = 1\n", out);
     fprintf(out, "\ndo for [format in formats_of(%d)] {\n    eval terminal(format, %.0f, %.0f)\n",
             number, width, height);
     if (number == 1)

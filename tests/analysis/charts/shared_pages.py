@@ -50,11 +50,10 @@ class Pages(PlotCase):
                 pages += take("*.svg").items()
             self.assertTrue(sorted(pages) == sorted(whole.items()), sharing)
 
-    def test_only_large_images_have_a_lower_resolution(self):
+    def test_only_plots_of_several_pages_have_a_lower_resolution(self):
         self.scripts("sweep")
         self.gnuplot("-e", "formats='png'; page_part = 0; page_parts = 4", "plots/tradeoff.gp")
-        width, height = struct.unpack(">II", take("*.png")["tradeoff.png"][16:24])
-        self.assert_near(width * height, 2e6, 0.01)
+        self.assertEqual(struct.unpack(">I", take("*.png")["tradeoff.png"][16:20]), (918,))
         self.scripts("sweep", "--where=ranks=2")
         self.gnuplot("-e", "formats='png'", "plots/latency.gp")
         self.assertEqual(struct.unpack(">I", take("*.png")["latency.png"][16:20]), (920,))

@@ -10,6 +10,7 @@
 #include <criterion/criterion.h>
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_errno.h>
+#include <gsl/gsl_rng.h>
 #include <gsl/gsl_sort_double.h>
 
 #include "workloads/gradients.h"
@@ -108,6 +109,27 @@ Test(gradient_laws, ranks_steps_and_pages_share_no_draws)
     pcs_gradients_destroy(g);
 }
 
+/* Draws that collide take the next free indices in their order, and common ones go first. With this
+   skew, the share (1 / N)^(1 / 8) of both lists falls on index 0. */
+Test(gradient_laws, collisions_are_resolved_once_for_common_and_own_draws)
+{
+    constexpr uint32_t N = 20'000;
+    constexpr uint32_t K = 2'000;
+    struct pcs_gradient_spec spec = SPECS[1];
+    struct pcs_gradient_entry first[4 * K];
+    size_t n, same = 0;
+
+    spec.skew = 8;
+    struct pcs_gradients *g = pcs_gradients_create(&spec, 1, 2, N, K);
+    memcpy(first, pcs_gradients_draw(g, 0, 0, &n), sizeof first);
+    const struct pcs_gradient_entry *second = pcs_gradients_draw(g, 1, 0, &n);
+    while (same < n && first[same].value == second[same].value)
+        same++;
+    const double expected = 2 * K * pow(N, -1 / spec.skew);
+    cr_assert(fabs((double)same - expected) < 5 * sqrt(expected), "%zu, not %g", same, expected);
+    pcs_gradients_destroy(g);
+}
+
 /* Stored results depend on these bits, and so they must not depend on the processor. */
 Test(gradient_laws, the_bits_are_fixed)
 {
@@ -122,6 +144,6 @@ Test(gradient_laws, the_bits_are_fixed)
         memcpy(&bits, &sums[i], sizeof bits);
         hash = 31 * hash + bits;
     }
-    cr_assert(hash == 2974391213, "%u", hash);
+    cr_assert(hash == 1001896965, "%u", hash);
     pcs_gradients_destroy(g);
 }

@@ -100,7 +100,7 @@ PCS_ALSO_AVX2 bool pcoll_packed_add(struct pcoll_packed *packed, struct pcoll_ho
         move_up(p.values, place + was_present, end, missing);
         missing += was_present - 1;
         p.values[place + missing] = sum;
-        check += sum - sum;
+        check += 0 * sum;
         end = place;
     }
     for (uint32_t word = 0, before = 0; grows && word < p.n / BITS; word++)

@@ -4,6 +4,7 @@
  * this file that holds it.
  */
 #include <dlfcn.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +14,7 @@
 {
     char *self = realpath(argv[0], nullptr), *path = nullptr;
 
-    if (asprintf(&path, "%s.so", self ? self : argv[0]) < 0)
+    if (asprintf(&path, "%s/pcollsim-rank.so", self ? dirname(self) : ".") < 0)
         abort();
     void *library = dlopen(path, RTLD_LAZY | RTLD_LOCAL);
     free(path);

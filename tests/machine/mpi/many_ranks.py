@@ -35,11 +35,14 @@ class Quick(PlainLine):
         Path("link").symlink_to(RANK_PROGRAM)
         self.assert_agrees(self.smpirun(4, "40MB", "./link"))
 
-    def test_a_copy_names_the_library_that_it_lacks(self):
+    def test_a_copy_needs_the_library_beside_it(self):
         Path("copy").write_bytes(RANK_PROGRAM.read_bytes())
         Path("copy").chmod(0o755)
         done = self.smpirun(4, "40MB", "./copy")
-        self.assertEqual((done.returncode, done.stderr.count("copy.so")), (1, 1), done.stderr)
+        self.assertEqual((done.returncode, done.stderr.count("pcollsim-rank.so")), (1, 1))
+        Path("pcollsim-rank.so").symlink_to(f"{RANK_PROGRAM}.so")
+        Path("pcollsim-data").symlink_to(RANK_PROGRAM.with_name("pcollsim-data"))
+        self.assert_agrees(self.smpirun(4, "40MB", "./copy"))
 
 
 class Long(PlainLine):

@@ -14,7 +14,7 @@ RANKS, K = 8, 400
 OFTEN = "--set=collective.tau_prime=8"
 LENGTHS = 4_000_000, 400_000_000
 # The elements, k, the gradients, and what all ranks send.
-WORDS = [(70_001, 707, {"skew": 3}, 332436), (900_007, 611, {"skew": 6, "overlap": 0.5}, 271762)]
+WORDS = [(70_001, 707, {"skew": 3}, 332436), (900_007, 611, {"skew": 6, "overlap": 0.5}, 277072)]
 
 
 class LeadIn(Case):

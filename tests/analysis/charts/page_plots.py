@@ -55,7 +55,7 @@ class PageCase(Case):
         """Returns the names of the plots on the page of a new sweep."""
         shutil.rmtree("sweep", ignore_errors=True)
         self.sweep(scenario, vary)
-        page = self.page(PATH=self.replace_gnuplot('printf %s "${2%.gp}" > "${2%.gp}.svg"'))
+        page = self.page(PATH=self.replace_gnuplot('printf %s "${4%.gp}" > "${4%.gp}.svg"'))
         return b" ".join(images(page)).decode()
 
 
@@ -78,7 +78,7 @@ class Quick(PageCase):
 
     def test_the_page_says_why_it_has_no_plots(self):
         self.sweep(JOB, KINDS)
-        whole = self.page(PATH=self.replace_gnuplot('echo x > "${2%.gp}.svg"'))
+        whole = self.page(PATH=self.replace_gnuplot('echo x > "${4%.gp}.svg"'))
         failing = self.replace_gnuplot("echo no fonts >&2; exit 1")
         for environment, reason, message in [
                 ({"PATH": "/nowhere"}, "gnuplot is not installed", "^$"),

@@ -5,6 +5,7 @@
  */
 #include <dlfcn.h>
 #include <libgen.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,9 +13,10 @@
 /* SMPI names the original file in argv[0], and not the copy. */
 [[gnu::visibility("default")]] int main(int argc, char *argv[])
 {
-    char *self = realpath(argv[0], nullptr), *path = nullptr;
+    char *self = malloc(PATH_MAX), *path = nullptr;
 
-    if (asprintf(&path, "%s/pcollsim-rank.so", self ? dirname(self) : ".") < 0)
+    if (!self || !realpath(argv[0], self) ||
+        asprintf(&path, "%s/pcollsim-rank.so", dirname(self)) < 0)
         abort();
     void *library = dlopen(path, RTLD_LAZY | RTLD_LOCAL);
     free(path);

@@ -11,7 +11,8 @@
 #define PCS_TEMPLATE __attribute__((always_inline)) static inline
 
 /* A function with PCS_ALSO_AVX2 has two versions, of which glibc's loader chooses one. That fails
-   with the thread sanitizer. Tests define PCS_WITHOUT_AVX2. */
+   with the thread sanitizer. Clang needs the definition before the first call in its file. Tests
+   define PCS_WITHOUT_AVX2. */
 #if defined(__x86_64__) && defined(__GLIBC__) && !__has_feature(thread_sanitizer) &&               \
     !defined(PCS_WITHOUT_AVX2)
 #define PCS_ALSO_AVX2 [[gnu::target_clones("arch=x86-64-v3", "default")]]

@@ -60,7 +60,7 @@ class Costs(Case):
         """The kernel kills a lead-in that goes on, however loaded the machine is."""
         return subprocess.Popen(
             [PCOLLSIM, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True,
-            env={**os.environ, "ASAN_OPTIONS": "detect_leaks=0"},
+            env={**os.environ, "ASAN_OPTIONS": os.getenv("ASAN_OPTIONS", "") + ":detect_leaks=0"},
             preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (20, 20)))
 
     def peak_kib(self, job):

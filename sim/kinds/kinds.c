@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROW(id, name, carrier, start, settings, help)                                              \
-    [PCS_KIND_##id] = {name, PCS_CARRIER_##carrier, PCS_START_##start, settings, help},
+#define ROW(id, name, carrier, start, traits, settings, help)                                      \
+    [PCS_KIND_##id] = {name, PCS_CARRIER_##carrier, PCS_START_##start, traits, settings, help},
 static const struct pcs_kind_row rows[] = {PCS_KIND_TABLE(ROW)};
 
 const struct pcs_kind_row *pcs_kind_row(enum pcs_kind kind)

@@ -49,8 +49,7 @@ Test(keys, keys_stand_below_what_they_depend_on)
                 if (below->size > sizeof name->value) /* a number with a word for some values */
                     continue;
                 pcs_key_set_integer(below, (uint64_t)name->value, &changed);
-                cr_expect(eq(int, pcs_scenario_meets(&changed, key->applies),
-                             pcs_scenario_meets(&first, key->applies)),
+                cr_expect(eq(int, pcs_key_applies(key, &changed), pcs_key_applies(key, &first)),
                           "%s hangs on %s", key->path, below->path);
             }
         }

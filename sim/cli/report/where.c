@@ -33,7 +33,7 @@ static const char *find_default(const struct pcs_yaml_keys *stored, const struct
     }
     if (pcs_yaml_find(stored, "platform.file") && !key->is_of_hosts)
         deciding.platform.model = PCS_PLATFORM_FILE;
-    if (!pcs_scenario_meets(&deciding, key->applies))
+    if (!pcs_key_applies(key, &deciding))
         return NULL;
     return key->omitted_at ? key->omitted_at : key->standard ? key->standard : key->derived;
 }

@@ -197,8 +197,7 @@ static const char *apply(const struct pcs_rule_setting *setting, bool is_for_lib
         return "each key once, and no spaces within a setting";
     *seen |= bit;
     key = variant_of(key, is_for_library);
-    if (key->is_for_quorum && rule->kind != PCS_KIND_QUORUM &&
-        rule->kind != PCS_KIND_BACKUP_WORKERS)
+    if (key->is_for_quorum && !pcs_kind_has(rule->kind, PCS_HAS_DRAWN))
         return "this setting only with quorum";
     if (snprintf(value, sizeof value, "%.*s", setting->value_length, setting->value) >= VALUE_SIZE)
         return key->expected;

@@ -42,7 +42,6 @@ bool pcs_compact_covers(const struct pcs_scenario *s)
 {
     bool covers = has_plain_values(s);
     for (const struct pcs_key *key = pcs_keys(); covers && key->path; key++)
-        covers = pcs_key_is_zero(key, s) || !pcs_scenario_meets(s, key->applies) ||
-                 is_allowed(key->path);
+        covers = pcs_key_is_zero(key, s) || !pcs_key_applies(key, s) || is_allowed(key->path);
     return covers;
 }

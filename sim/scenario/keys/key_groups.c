@@ -128,7 +128,7 @@ struct pcoll_grouping pcs_grouping_of(const struct pcs_collective_spec *collecti
     } else if (pcs_kind_has_neighbours(collective->kind)) {
         grouping.kind = collective->has_ring ? PCOLL_GROUPING_RING : PCOLL_GROUPING_SHIFTS;
         grouping.blocks = collective->blocks;
-    } else if (collective->kind == PCS_KIND_HIERARCHICAL_SGD) {
+    } else if (pcs_kind_has(collective->kind, PCS_HAS_LEVELS)) {
         grouping.kind = PCOLL_GROUPING_LEVELS;
         grouping.levels_n = levels->n;
         for (int i = 0; i < levels->n; i++)
@@ -152,7 +152,7 @@ int pcs_group_size(const struct pcs_scenario *scenario, uint32_t step)
 
 uint32_t pcs_global_period(const struct pcs_collective_spec *collective)
 {
-    if (collective->kind == PCS_KIND_HIERARCHICAL_SGD)
+    if (pcs_kind_has(collective->kind, PCS_HAS_LEVELS))
         return collective->levels.at[collective->levels.n - 1].period;
     if (pcs_kind_has_groups(collective->kind))
         return collective->sync_period;

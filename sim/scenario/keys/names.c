@@ -14,7 +14,7 @@ const struct pcs_name pcs_limits[] = {
 
 const struct pcs_name pcs_no_limit[] = {{0, "none", "no limit"}, {0, NULL, NULL}};
 
-#define KIND(id, name, carrier, start, settings, help) {PCS_KIND_##id, name, help},
+#define KIND(id, name, carrier, start, traits, settings, help) {PCS_KIND_##id, name, help},
 const struct pcs_name pcs_kinds[] = {PCS_KIND_TABLE(KIND){0, NULL, NULL}};
 
 const struct pcs_name pcs_grace_froms[] = {

@@ -289,8 +289,7 @@ void random_scenario(unsigned seed, struct pcs_scenario *scenario, struct pcs_wo
     for (int is_last = 0; is_last < 2; is_last++) {
         for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
             if (is_drawn_last(key) == is_last && random_scenario_can_draw(key) &&
-                pcs_scenario_meets(scenario, key->applies) &&
-                below(rng, rarity(key, scenario)) == 0)
+                pcs_key_applies(key, scenario) && below(rng, rarity(key, scenario)) == 0)
                 try_key(rng, key, scenario, settings);
         }
     }

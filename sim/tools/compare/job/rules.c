@@ -112,8 +112,7 @@ static void put_schedule(const struct pcs_collective_spec *all, const char *rule
     const char *name = pcs_rule_name_value(rule, "kind");
     snprintf(kind, sizeof kind, "%.*s", name ? (int)strcspn(name, " ") : 0, name ? name : "");
     const struct pcs_kind_row *row = pcs_kind_find(kind);
-    if (row && (row == pcs_kind_row(PCS_KIND_D_PSGD) || row == pcs_kind_row(PCS_KIND_SGP) ||
-                row->carrier == PCS_CARRIER_SERVERS))
+    if (row && row->traits & (PCS_HAS_NEIGHBOURS | PCS_HAS_SERVERS))
         return;
     if (all->schedule_file && row && row->carrier != PCS_CARRIER_GROUPS)
         put_path("schedule_file", all->schedule_file, out);

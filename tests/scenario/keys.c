@@ -1,7 +1,7 @@
 /*
  * The table of keys: its order, its words, and what kinds set in it.
  */
-#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/key_needs.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -54,6 +54,18 @@ Test(keys, keys_stand_below_what_they_depend_on)
             }
         }
     }
+}
+
+Test(keys, deciding_keys_fit_into_the_needs_of_a_key)
+{
+    int n = 0;
+
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        n += key->decides;
+        for (int i = 0; key->decides && key->names && key->names[i].name; i++)
+            cr_expect(lt(int, i, 64), "%s", key->path);
+    }
+    cr_expect(le(int, n, PCS_DECIDING_KEYS_MAX));
 }
 
 /* What the row of a kind sets is keys with good values. */

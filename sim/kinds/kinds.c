@@ -28,15 +28,13 @@ bool pcs_kind_setting(const struct pcs_kind_row *row, const char *key,
 {
     const size_t length = strlen(key);
 
-    for (const char *at = row->settings; *at; at += strspn(at, "; ")) {
-        const size_t end = strcspn(at, ";");
-        if (strncmp(at, key, length) == 0 && at[length] == ':') {
-            const size_t n = end - length - 2;
+    for (const char *at = row->settings; *at && (at = strstr(at, key)); at++) {
+        if ((at == row->settings || (at[-1] == ' ' && at[-2] == ';')) && at[length] == ':') {
+            const size_t n = strcspn(at, ";") - length - 2;
             memcpy(value, at + length + 2, n);
             value[n] = '\0';
             return true;
         }
-        at += end;
     }
     return false;
 }

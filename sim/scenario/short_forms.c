@@ -56,9 +56,7 @@ static void expand_platform(struct pcs_document *document, struct pcs_node **lin
 static void expand_section(struct pcs_document *document, struct pcs_node *section)
 {
     for (struct pcs_node **link = &section->children; *link; link = &(*link)->next) {
-        struct pcs_phrase path = {""};
-        pcs_phrase_add(&path, "%s.%s", section->key->text, (*link)->key->text);
-        const struct pcs_key *key = pcs_key_find(path.text);
+        const struct pcs_key *key = pcs_key_find_in(section->key->text, (*link)->key->text);
         if (key && key->type == &pcs_key_delay)
             pcs_short_forms_expand_model(document, link);
     }

@@ -7,8 +7,10 @@
 
 #include "sim/sweep/plan.h"
 
-/** @return the number of a scenario's setting in plan->clusters */
-int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario);
+/** @param text  from pcs_scenario_text()
+ *  @return the number of a scenario's setting in plan->clusters */
+int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario,
+                         const char *text);
 
 /** Print the text of the file, as a pcs_print_function. */
 int pcs_plan_print_clusters(const void *plan, FILE *out);

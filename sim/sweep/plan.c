@@ -150,15 +150,15 @@ static void finish_notices(struct plan_notices *notices, enum pcs_status status)
 
 /* ---- planning -------------------------------------------------------------------------------- */
 
-/** Add a run unless it is there. */
+/** Add a run unless it is there. @param text  of the scenario, with any seed */
 static void add(struct pcs_plan *plan, const struct pcs_planned_run *model,
-                const struct pcs_scenario *scenario)
+                const struct pcs_scenario *scenario, const char *text)
 {
     struct pcs_planned_run *run = &plan->runs[plan->runs_n];
 
     *run = *model;
     run->seed = scenario->seed;
-    pcs_scenario_run_id(scenario, run->id);
+    pcs_scenario_text_id(text, scenario->seed, run->id);
     if (pcs_plan_find(plan, run->id)) {
         plan->double_n += !plan->audit.lacks_axis;
         return;
@@ -245,11 +245,12 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
         pcs_scenario_fini(&scenario);
         return PCS_FAIL(error, "out of memory");
     }
-    model.cluster = pcs_plan_add_cluster(plan, &scenario);
+    [[gnu::cleanup(pcs_free)]] char *text = pcs_scenario_text(&scenario);
+    model.cluster = pcs_plan_add_cluster(plan, &scenario, text);
     model.weight = pcs_estimate_weight(&scenario, model.machine);
     do {
         model.index = (*next)++;
-        add(plan, &model, &scenario);
+        add(plan, &model, &scenario, text);
         pcs_network_notes_add(&notices->keys, &scenario, pcs_simulator_network_use(model.machine));
         scenario.platform.seed = ++scenario.seed;
     } while (*next % plan->sweep->repeat != 0 && !pcs_seed_files_exist(&scenario.seed_files));

@@ -28,6 +28,7 @@ Test(keys, keys_are_described_and_documented)
         char marked[64];
         snprintf(marked, sizeof marked, "`%s`", key->path);
         cr_expect(ne(ptr, strstr(text, marked), NULL), "%s", key->path);
+        cr_expect(eq(ptr, (void *)pcs_key_find_in("", key->path), (void *)key), "%s", key->path);
         cr_expect(gt(sz, strlen(key->help), 5), "%s", key->path);
         cr_expect(gt(sz, strlen(allowed.text), 2), "%s", key->path);
         cr_expect(lt(sz, strlen(allowed.text), sizeof allowed.text - 1), "%s is cut", key->path);

@@ -1,6 +1,7 @@
 /*
  * Trees of YAML: finding, changing and printing nodes. They live as long as their document.
  */
+#define _GNU_SOURCE /* strchrnul */
 #include <ctype.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -61,12 +62,13 @@ struct pcs_node *pcs_node_replace(struct pcs_document *document, struct pcs_node
 
 static bool is_named(const struct pcs_node *node, const char *key, size_t length)
 {
-    return strncmp(node->key->text, key, length) == 0 && !node->key->text[length];
+    return (length == 0 || *node->key->text == *key) &&
+           strncmp(node->key->text, key, length) == 0 && !node->key->text[length];
 }
 
 struct pcs_node *pcs_node_at(const struct pcs_node *root, const char *path)
 {
-    const size_t length = strcspn(path, ".");
+    const size_t length = (size_t)(strchrnul(path, '.') - path);
     struct pcs_node *child = root->kind == PCS_NODE_MAPPING ? root->children : NULL;
 
     while (child && !is_named(child, path, length))

@@ -174,7 +174,8 @@ def main(arguments, data):
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         results = pool.map(lambda case: compare(case, (arguments.old, arguments.new), data), cases)
         for case, (is_accepted, difference) in zip(cases, results):
-            counts[case.family].update(cases=1, accepted=is_accepted, different=bool(difference))
+            counts[case.family].update(cases=1, accepted=int(is_accepted),
+                                       different=int(bool(difference)))
             if difference:
                 print(difference)
     for family, count in counts.items():

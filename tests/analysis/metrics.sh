@@ -35,7 +35,7 @@ says err 'rank 0, step 1 occurs twice'
 } > settling.csv
 call 0 report settling.csv --warmup mser5 --format csv
 metric warmup 15
-metric latency_mean 1
+metric latency_mean_s 1
 call 2 report settling.csv --warmup some
 # A rank whose rows end early is not faster, and the gap is not an unfairness.
 head -c -900 settling.csv > cut.csv

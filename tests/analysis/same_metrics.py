@@ -4,16 +4,23 @@ The intervals of throughput within a run are not compared: those of 0.1.0 had th
 """
 import csv
 import math
+import re
 import sys
 
 
-def read(name):
+def with_unit(metric):
+    """These names have since got their units."""
+    metric = re.sub(r"^(latency_[a-z0-9]+|sim_time)(?=\[|$)", r"\1_s", metric)
+    return metric.replace("throughput[", "throughput_steps_per_s[")
+
+
+def read(name, rename=str):
     with open(name) as file:
-        return {(row["run_id"], row["kind"], row["bytes"], row["metric"]): row
+        return {(row["run_id"], row["kind"], row["bytes"], rename(row["metric"])): row
                 for row in csv.DictReader(file)}
 
 
-expected, found = read(sys.argv[1]), read(sys.argv[2])
+expected, found = read(sys.argv[1], with_unit), read(sys.argv[2])
 assert expected, "no rows"
 for key, row in expected.items():
     assert key in found, f"no row {key}"

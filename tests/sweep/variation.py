@@ -1,9 +1,10 @@
 """--vary and --repeat build the sweep that a file with these keys describes."""
 import os
+import subprocess
 import unittest
 from pathlib import Path
 
-from commands import SOURCE, Case, lognormal, read
+from commands import PCOLLSIM, SOURCE, Case, lognormal, read
 
 JOB = {"format": 2, "ranks": 4, "steps": 8, "collective": {"kind": "solo", "bytes": "1KiB"},
        "workload": {"compute": lognormal("1ms", 0.4)}}
@@ -30,6 +31,15 @@ class Variation(Case):
                              repeat=2)
             self.pcollsim("sweep", file, "-o", f"b{number}")
             self.assertEqual(table(f"a{number}"), table(f"b{number}"))
+
+    def test_a_large_sweep_speaks_before_it_checks_its_combinations(self):
+        """The first combination is refused, so no other one is loaded."""
+        for last, options, speaks in (9999, [], False), (10000, [], True), (10000, ["-q"], False):
+            done = subprocess.run([PCOLLSIM, "sweep", "job.yaml", "-o", "out", *options,
+                                   f"--vary=ranks={{from: 0, to: {last}, step: 1}}"],
+                                  capture_output=True, text=True)
+            self.assertIn("too small", done.stderr)
+            self.assertEqual(done.stderr.startswith("pcollsim sweep: checking 10001 "), speaks)
 
     def test_the_options_select_the_scenario_if_a_sweep_has_its_name(self):
         def listed(*arguments):

@@ -82,6 +82,10 @@ static void format_value(const struct range *range, int i, char *text, size_t si
     double value =
         range->is_geometric ? range->from * pow(range->by, i) : range->from + range->by * i;
 
+    if (fabs(value) < 1e12 && value == floor(value)) { /* An integer prints much faster. */
+        snprintf(text, size, "%lld%s", (long long)value, range->unit);
+        return;
+    }
     if (value < 1e12) { /* Round to 12 digits: 0.1 + 2 * 0.1 is meant as 0.3. */
         snprintf(text, size, "%.12g", value);
         value = strtod(text, NULL);

@@ -1,5 +1,5 @@
 # differences.py is silent for programs with equal figures, and reports a planted difference in each
-# family and in stored data.
+# family and in stored data. The same holds for plans.py.
 . "$PCS_SOURCE/tests/helpers/common.sh"
 
 program=$PCS_BUILD/pcollsim
@@ -72,3 +72,17 @@ says out '^stored: sweep --collect changes the number of runs$'
 says out '^stored: resumed sweep changes the cells of a key$'
 says out '^    sweep-3000000 '
 says out '^  cases: [0-9]+; to repeat one: .*/planted.? log-300000[0-9]$'
+
+# plans.py is silent for equal programs, and reports another run id.
+plans() {
+    python3 "$PCS_SOURCE/tests/releases/plans.py" "$program" "$1" --every 1000 > out 2> err
+}
+plans "$program" || fail "plans.py finds a difference between equal programs"
+is_empty out
+cat > reseeded << END
+#!/bin/sh
+exec "$program" "\$@" --set seed=77
+END
+chmod +x reseeded
+plans "$PWD/reseeded" && fail "plans.py misses another seed"
+says err '^matrix: 4 cases, [1-4] accepted by OLD, [1-4] different$'

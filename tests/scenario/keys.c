@@ -69,6 +69,26 @@ Test(keys, deciding_keys_fit_into_the_needs_of_a_key)
     cr_expect(le(int, n, PCS_DECIDING_KEYS_MAX));
 }
 
+Test(keys, traits_agree_with_the_carrier_and_the_start)
+{
+    for (enum pcs_kind kind = 0; kind < PCS_KINDS_N; kind++) {
+        const bool is_global = pcs_kind_has(kind, PCS_HAS_GLOBAL_ROUNDS);
+        const struct {
+            enum pcs_trait trait;
+            bool is_expected;
+        } rules[] = {
+            {PCS_HAS_DENSE_VALUES, !pcs_kind_is_sparse(kind)},
+            {PCS_HAS_SERVERS, pcs_kind_has_servers(kind)},
+            {PCS_HAS_OWN_ROUNDS, pcs_kind_has_engine(kind) || pcs_kind_has_servers(kind)},
+            {PCS_HAS_ARRIVALS, pcs_kind_row(kind)->start >= PCS_START_GIVEN},
+            {PCS_HAS_LATE_RANKS, is_global && !pcs_kind_waits_for_all(kind)},
+        };
+        for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+            cr_expect(eq(int, pcs_kind_has(kind, rules[i].trait), rules[i].is_expected),
+                      "%s, rule %zu", pcs_kind_name(kind), i);
+    }
+}
+
 /* What the row of a kind sets is keys with good values. */
 Test(keys, kinds_set_keys)
 {

@@ -21,7 +21,7 @@ static int map_model(const struct pcs_platform_spec *spec, enum pcs_placement pl
         return -1;
     map->numbers = calloc((size_t)ranks, sizeof *map->numbers);
     int *ordinals = calloc((size_t)layout.hosts, sizeof *ordinals); /* 0 for an unused host */
-    const int rc = map->numbers && ordinals ? 0 : pcs_error_set(error, "out of memory");
+    const int rc = map->numbers && ordinals ? 0 : pcs_error_memory(error, NULL);
     for (int rank = 0; rc == 0 && rank < ranks; rank++) {
         const int number = map->of_rank[rank];
         if (ordinals[number] == 0) {
@@ -41,12 +41,12 @@ static int map_file(const struct pcs_platform_spec *spec, int ranks, struct pcs_
         return -1;
     map->of_rank = calloc((size_t)ranks, sizeof *map->of_rank);
     if (!map->of_rank)
-        return pcs_error_set(error, "out of memory");
+        return pcs_error_memory(error, NULL);
     for (int rank = 0; rank < ranks; rank++) {
         const char *name = spec->rank_hosts ? spec->rank_hosts[rank] : map->file.hosts[rank].name;
         map->of_rank[rank] = pcs_dictionary_try_add(&map->file.names, name, strlen(name));
         if (map->of_rank[rank] < 0)
-            return pcs_error_set(error, "out of memory");
+            return pcs_error_memory(error, NULL);
     }
     map->hosts_n = map->file.names.n;
     return 0;
@@ -61,7 +61,7 @@ int pcs_host_map_make(const struct pcs_platform_spec *spec, enum pcs_placement p
         return -1;
     int *counts = calloc((size_t)ranks, sizeof *counts);
     if (!counts)
-        return pcs_error_set(error, "out of memory");
+        return pcs_error_memory(error, NULL);
     for (int rank = 0; rank < ranks; rank++) {
         const int count = ++counts[map->of_rank[rank]];
         map->most_ranks = MAX(map->most_ranks, count);

@@ -63,7 +63,7 @@ static int add_host(struct reading *r, const char *name, long slots)
     for (; r->n < r->ranks && slots > 0; slots--) {
         const int i = pcs_dictionary_try_add(&r->hostfile->names, name, strlen(name));
         if (i < 0)
-            return pcs_error_set(r->error, "out of memory");
+            return pcs_error_memory(r->error, NULL);
         r->hostfile->hosts[r->n++] =
             (struct pcs_rank_host){pcs_dictionary_key(&r->hostfile->names, i), r->place.line};
     }
@@ -190,7 +190,7 @@ int pcs_hostfile_read(const char *path, int ranks, struct pcs_hostfile *hostfile
         .hosts = calloc((size_t)ranks, sizeof *hostfile->hosts),
     };
     if (!hostfile->hosts)
-        rc = pcs_error_set(error, "out of memory");
+        rc = pcs_error_memory(error, NULL);
     else if (strlen(text) < length)
         rc = pcs_error_in(error, &source, "a zero byte; expected a text");
     else

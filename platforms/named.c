@@ -89,10 +89,11 @@ int pcs_named_check(const struct pcs_layout *layout, struct pcs_error *error)
 
     for (size_t i = 0; i < names->n; i++) {
         if (find_links(layout, names->at[i]).first < 0)
-            return pcs_error_set(error,
-                                 "reduced_names: this network has no link %s; expected a name from "
-                                 "its platform file, or one listed in docs/reference/platforms.md",
-                                 names->at[i]);
+            return pcs_error_about(
+                error, "reduced_names",
+                "this network has no link %s; expected a name from "
+                "its platform file, or one listed in docs/reference/platforms.md",
+                names->at[i]);
     }
     return 0;
 }

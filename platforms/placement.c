@@ -41,13 +41,12 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
 {
     const char *prefix = pcs_model_find(&layout->spec)->host_prefix;
     struct pcs_hostfile hostfile;
-    struct pcs_error wrong;
     char pattern[32];
 
     if (!layout->spec.placement_file)
-        return pcs_error_set(error, "placement_file: missing; expected the name of a host file");
-    if (pcs_hostfile_read(layout->spec.placement_file, ranks, &hostfile, &wrong) < 0)
-        return pcs_error_set(error, "placement_file: %s", wrong.text);
+        return pcs_error_about(error, "placement_file", "missing; expected the name of a host file");
+    if (pcs_hostfile_read(layout->spec.placement_file, ranks, &hostfile, error) < 0)
+        return pcs_error_blame_key(error, "placement_file");
     int rank = 0;
     snprintf(pattern, sizeof pattern, "%s#", prefix);
     while (rank < ranks && pcs_name_matches(hostfile.hosts[rank].name, pattern, &of_rank[rank]) &&
@@ -56,8 +55,7 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
     const bool needs_groups =
         rank < ranks && of_rank[rank] >= layout->hosts && layout->spec.model == PCS_PLATFORM_ARIES;
     if (rank < ranks)
-        pcs_error_set(
-            error, "placement_file: line %d: the model has no host '%s'; expected %s0 to %s%d%s",
+        pcs_error_about(error, "placement_file", "line %d: the model has no host '%s'; expected %s0 to %s%d%s",
             hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix, layout->hosts - 1,
             needs_groups ? ", or a larger machine through platform.groups" : "");
     pcs_hostfile_fini(&hostfile);
@@ -72,7 +70,7 @@ int *pcs_placement_hosts(const struct pcs_layout *layout, enum pcs_placement pla
                                                          : layout->hosts;
     int *hosts = calloc((size_t)layout->hosts, sizeof *hosts);
     int *of_rank = calloc((size_t)ranks, sizeof *of_rank);
-    int rc = hosts && of_rank ? 0 : pcs_error_set(error, "out of memory");
+    int rc = hosts && of_rank ? 0 : pcs_error_memory(error, NULL);
 
     if (rc == 0 && placement == PCS_PLACEMENT_FILE) {
         rc = read_file(layout, ranks, of_rank, error);
@@ -80,7 +78,7 @@ int *pcs_placement_hosts(const struct pcs_layout *layout, enum pcs_placement pla
         deal(hosts, layout->hosts, unit);
         if (placement == PCS_PLACEMENT_RANDOM &&
             pcs_hosts_shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts) < 0)
-            rc = pcs_error_set(error, "out of memory");
+            rc = pcs_error_memory(error, NULL);
         for (int rank = 0; rank < ranks; rank++)
             of_rank[rank] = hosts[rank / layout->spec.ranks_per_node];
     }

@@ -61,7 +61,7 @@ static int add_row(const struct pcs_sheet *sheet, const int *columns, uint64_t e
         return pcs_sheet_refuse_at(sheet, (int)row.line, 1, "steps times ranks exceeds %d",
                                    GRADIENTS_MAX);
     if (PCS_GROW(rows->at, rows->n) < 0)
-        return pcs_error_set(sheet->error, "out of memory");
+        return pcs_error_memory(sheet->error, NULL);
     rows->at[rows->n++] = row;
     return 0;
 }
@@ -76,7 +76,7 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
     int columns[COLUMNS];
 
     if (!in)
-        return pcs_error_set(error, "%s: %s", path, strerror(errno));
+        return pcs_error_system(error, errno, "%s", path);
     int rc = pcs_sheet_read(&sheet, in);
     if (rc == 0)
         rc = pcs_sheet_find_columns(&sheet, names, COLUMNS, COLUMNS, whole_columns, columns);
@@ -144,7 +144,7 @@ struct pcs_gradient_table *pcs_gradient_table_read(const char *path, uint64_t el
     if (read_rows(path, elements, &rows, error) == 0 && sort_rows(path, &rows, error) == 0) {
         table = make_table(&rows);
         if (!table)
-            pcs_error_set(error, "%s: out of memory", path);
+            pcs_error_memory(error, path);
     }
     free(rows.at);
     return table;

@@ -51,14 +51,14 @@ int pcs_job_layout_parse(const char *text, struct pcs_job_layout *layout, struct
         const int axis = parse_axis(&text, &size);
         if (axis < 0)
             return pcs_error_set(error,
-                                 "--layout %s: expected positive sizes of dp, pp, tp and shard, "
+                                 "layout %s: expected positive sizes of dp, pp, tp and shard, "
                                  "slowest-varying first, such as pp=2,dp=32,tp=2",
                                  quoted.text);
         if (is_given[axis])
-            return pcs_error_set(error, "--layout %s: %s is given twice", quoted.text,
+            return pcs_error_set(error, "layout %s: %s is given twice", quoted.text,
                                  axis_names[axis]);
         if (size > GPUS_MAX / gpus)
-            return pcs_error_set(error, "--layout %s: expected at most %ld GPUs", quoted.text,
+            return pcs_error_set(error, "layout %s: expected at most %ld GPUs", quoted.text,
                                  GPUS_MAX);
         gpus *= size;
         is_given[axis] = true;
@@ -67,7 +67,7 @@ int pcs_job_layout_parse(const char *text, struct pcs_job_layout *layout, struct
     }
     if (!is_given[PCS_AXIS_DP])
         return pcs_error_set(error,
-                             "--layout %s: dp is missing; expected the number of replicas, which "
+                             "layout %s: dp is missing; expected the number of replicas, which "
                              "is 1 for FSDP across all GPUs",
                              quoted.text);
     for (int axis = 0; axis < PCS_AXES; axis++)

@@ -67,7 +67,7 @@ static int add_bin(const struct pcs_sheet *sheet, size_t row, const int *at,
         bin.lo = before->hi; /* a rounded edge: the bin is still 99 % as wide */
     }
     if (PCS_GROW(table->bins, table->n) < 0)
-        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "out of memory");
+        return pcs_error_memory(sheet->error, sheet->file);
     table->bins[table->n++] = bin;
     return 0;
 }
@@ -80,7 +80,7 @@ static int add_value(const struct pcs_sheet *sheet, size_t row, const int *at,
     if (pcs_sheet_read_number(sheet, row, at[0], &value) < 0)
         return -1;
     if (PCS_GROW(table->values, table->n) < 0)
-        return pcs_sheet_refuse_at(sheet, sheet->end_line, 1, "out of memory");
+        return pcs_error_memory(sheet->error, sheet->file);
     table->values[table->n++] = value;
     table->max = fmax(table->max, value);
     return 0;

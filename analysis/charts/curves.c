@@ -104,7 +104,7 @@ static int add_run(struct pcs_curves *curves, int group, const struct pcs_run *r
 
     if (rc == 0 && (add_loss(&sums[PCS_CURVE_LOSS], &tally) < 0 ||
                     add_staleness(&sums[PCS_CURVE_STALENESS], &tally) < 0))
-        rc = pcs_error_set(error, "out of memory");
+        rc = pcs_error_memory(error, NULL);
     if (rc == 0 && durations->count > steps_before) {
         sums[PCS_CURVE_STEP_TIME].runs_n++;
         rc = pcs_step_parts_add(&curves->parts[group], &tally, error);

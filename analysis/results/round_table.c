@@ -16,7 +16,7 @@ int pcs_round_table_read(const struct pcs_run *run, struct pcs_round_table *tabl
     int rc = pcs_run_rounds_open(run, &trace, error);
     while (rc >= 0 && (rc = pcs_run_next_round(&trace, &row)) > 0) {
         if (PCS_GROW(table->items, table->n) < 0)
-            rc = pcs_error_set(error, "%s: out of memory", run->path);
+            rc = pcs_error_memory(error, run->path);
         else
             table->items[table->n++] = (struct pcs_round_entry){.row = row};
     }

@@ -295,7 +295,7 @@ int pcs_runs_read(const char *path, bool is_partial_good, struct pcs_run **runs,
     if (!in && errno == ENOENT && is_folder && is_partial_good)
         return pcs_run_read_without_summary(append_run(&input), error);
     if (!in)
-        return pcs_error_set(error, "%s: %s", name, strerror(errno));
+        return pcs_error_system(error, errno, "%s", name);
     const int rc = read_file(&input, in, strcmp(name, "-") == 0 ? "standard input" : name);
     fclose(in);
     return rc;

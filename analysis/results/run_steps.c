@@ -61,7 +61,7 @@ static int load_rows(struct pcs_run *run, struct pcs_csv_reader *csv)
             check_call(csv, &row) < 0)
             return -1;
         if (PCS_GROW(run->loaded, run->loaded_n) < 0)
-            return pcs_csv_reader_refuse_start(csv, "out of memory");
+            return pcs_error_memory(csv->error, csv->name);
         run->loaded[run->loaded_n++] = row;
     }
     const bool is_cut_off = run->is_unfinished && csv->lacks_line_end;

@@ -18,7 +18,7 @@ int pcs_run_trace_open(const char *folder, const char *file, const struct pcs_co
     trace->name = pcs_result_file_path(folder, file);
     trace->in = pcs_text_open(trace->name.text);
     if (!trace->in)
-        return pcs_error_set(error, "%s: %s", trace->name.text, strerror(errno));
+        return pcs_error_system(error, errno, "%s", trace->name.text);
     pcs_rows_reader_init(&trace->csv, trace->in, trace->name.text, columns, error);
     trace->csv.separator = 0; /* A spreadsheet may have saved the file. */
     return 0;

@@ -17,7 +17,7 @@ static int add_device(struct pcs_benchmark_devices *d, int rank, const char *hos
                           : pcs_dictionary_try_add(&d->ranks, &rank, sizeof rank);
 
     if (entry < 0)
-        return pcs_error_set(t->error, "out of memory");
+        return pcs_error_memory(t->error, NULL);
     if (entry < listed && d->host_numbers[entry] != host_number)
         return pcs_error_at(t->error, t->place,
                             "rank %d is on two hosts; expected one job (without MPI=1, nccl-tests "

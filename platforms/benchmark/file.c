@@ -39,7 +39,7 @@ int pcs_benchmark_load(const char *path, struct pcs_benchmark_job job,
     FILE *in = pcs_text_open(path);
 
     if (!in)
-        return pcs_error_set(error, "%s: cannot read: %s", path, strerror(errno));
+        return pcs_error_system(error, errno, "%s: cannot read", path);
     const int rc = pcs_benchmark_read(in, path, job, benchmark, error);
     fclose(in);
     return rc < 0 || !fit ? rc : pcs_benchmark_fit(benchmark, fit, error);

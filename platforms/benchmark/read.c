@@ -54,7 +54,7 @@ static int read_lines(struct readers *r, char *text)
 int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
                        struct pcs_benchmark *benchmark, struct pcs_error *error)
 {
-    const struct pcs_source source = {name, true};
+    const struct pcs_source source = {.name = name, .has_places = true};
     struct readers r = {.tables = {.given = job, .place = {&source, 0, 1}, .error = error}};
     char *text = NULL;
     size_t capacity = 0;
@@ -66,7 +66,9 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
         rc = read_lines(&r, text);
     }
     if (rc == 0 && !feof(in))
-        rc = pcs_error_in(error, &source, "cannot read: %s", pcs_text_describe_error(errno));
+        rc = errno == ENOMEM
+                 ? pcs_error_memory(error, source.name)
+                 : pcs_error_in(error, &source, "cannot read: %s", pcs_text_describe_error(errno));
     if (rc == 0) {
         pcs_nccl_end_table(&r.nccl, &r.tables);
         rc = pcs_benchmark_combine(&r.tables, benchmark);

@@ -228,8 +228,7 @@ int pcs_benchmark_merge_runs(struct pcs_benchmark_tables *t, struct pcs_benchmar
                 "more than %d sizes; expected fewer, as -f 2 gives", PCS_BENCHMARK_SIZES_MAX);
 
     struct agreement *agreements = calloc((size_t)t->tables_n, sizeof *agreements);
-    const int rc =
-        agreements ? merge(t, agreements, benchmark) : pcs_error_set(t->error, "out of memory");
+    const int rc = agreements ? merge(t, agreements, benchmark) : pcs_error_memory(t->error, NULL);
     free(agreements);
     if (rc == 0) /* An earlier method may have failed. */
         t->error->text[0] = '\0';

@@ -7,7 +7,7 @@
 int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
 {
     if (PCS_GROW(t->tables, t->tables_n) < 0)
-        return pcs_error_set(t->error, "out of memory");
+        return pcs_error_memory(t->error, NULL);
     t->tables[t->tables_n++] =
         (struct pcs_benchmark_table){.tool = tool, .line = t->place.line, .missing_rank = -1};
     return 0;
@@ -23,7 +23,7 @@ int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double m
                             "%g bytes in %g us; expected at most 1 TiB and a positive time", bytes,
                             microseconds);
     if (PCS_GROW(t->rows, t->rows_n) < 0)
-        return pcs_error_set(t->error, "out of memory");
+        return pcs_error_memory(t->error, NULL);
     t->rows[t->rows_n++] = (struct pcs_benchmark_row){.bytes = (uint64_t)bytes,
                                                       .seconds = 1e-6 * microseconds,
                                                       .table = t->tables_n - 1,

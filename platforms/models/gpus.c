@@ -42,7 +42,7 @@ static int check_rate(const char *key, const struct pcs_times *times, struct pcs
 
     return bytes_per_s >= PCS_GPUS_BYTES_PER_S_MIN && bytes_per_s <= PCS_GPUS_BYTES_PER_S_MAX
                ? 0
-               : pcs_error_set(error, "%s: %g GB/s in the last line; expected 0.001 to 2000", key,
+               : pcs_error_about(error, key, "%g GB/s in the last line; expected 0.001 to 2000",
                                bytes_per_s / 1e9);
 }
 
@@ -55,19 +55,17 @@ static int check(const struct pcs_layout *layout, struct pcs_error *error)
                                                 : NULL;
 
     if (missing)
-        return pcs_error_set(error, "%s: missing; expected it, or a preset such as h100-ndr",
-                             missing);
+        return pcs_error_about(error, missing, "missing; expected it, or a preset such as h100-ndr");
     if (check_rate("inside", &spec->inside, error) < 0 ||
         check_rate("between", &spec->between, error) < 0)
         return -1;
     if (spec->ranks_per_node > spec->gpus)
-        return pcs_error_set(error,
-                             "ranks_per_node: %d ranks on %d GPUs; expected at most one on each",
+        return pcs_error_about(error, "ranks_per_node", "%d ranks on %d GPUs; expected at most one on each",
                              spec->ranks_per_node, spec->gpus);
     if (spec->scale > 1)
-        return pcs_error_set(error, "scale: times of GPUs are of real sizes; expected 1");
+        return pcs_error_about(error, "scale", "times of GPUs are of real sizes; expected 1");
     if ((long long)layout->nodes * spec->gpus > PCS_HOSTS_MAX)
-        return pcs_error_set(error, "gpus: %lld in all; expected at most %d",
+        return pcs_error_about(error, "gpus", "%lld in all; expected at most %d",
                              (long long)layout->nodes * spec->gpus, PCS_HOSTS_MAX);
     return 0;
 }

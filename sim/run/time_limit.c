@@ -53,8 +53,7 @@ const atomic_bool *pcs_time_limit_start(struct pcs_time_limit *limit, double sec
     if (!problem)
         return &limit->stop;
     fini_signal(limit);
-    pcs_error_set(error, "cannot start a thread for the time limit: %s", strerror(problem));
-    pcs_error_blame(error, problem);
+    pcs_error_system(error, problem, "cannot start a thread for the time limit");
     return NULL;
 }
 

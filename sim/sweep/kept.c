@@ -41,7 +41,7 @@ enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *
         if (pcs_file_has_contents(copy.text, bytes, length))
             return PCS_OK;
         if (errno == ENOMEM)
-            return PCS_FAIL(error, "out of memory");
+            return PCS_FAIL_MEMORY(error);
     }
     if (pcs_output_files_write(
             &(struct pcs_output){copy.text, put_contents, &contents, original.text}, 1, error) !=

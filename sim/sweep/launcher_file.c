@@ -38,7 +38,7 @@ enum pcs_status pcs_launcher_file_write(const struct pcs_launcher_options *launc
         return PCS_OK;
     if (launcher->words.items_n == 0)
         return is_ours(path.text) && remove(path.text) < 0 && errno != ENOENT
-                   ? PCS_FAIL(error, "cannot remove %s: %s", path.text, strerror(errno))
+                   ? PCS_FAIL_SYSTEM(error, "cannot remove %s", path.text)
                    : PCS_OK;
     if (pcs_output_file_check(path.text, "^" MARK, NULL, 0, error) != PCS_OK)
         return PCS_BAD_INPUT;

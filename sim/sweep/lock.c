@@ -35,7 +35,7 @@ static enum pcs_status tell(const char *folder, const char *what, struct pcs_err
 {
     if (what && (errno == EAGAIN || errno == EACCES))
         return PCS_FAIL(error, "%s is at work in %s; expected it to end first", what, folder);
-    return PCS_FAIL(error, "cannot lock %s/lock: %s", folder, strerror(errno));
+    return PCS_FAIL_SYSTEM(error, "cannot lock %s/lock", folder);
 }
 
 enum pcs_status pcs_sweep_lock_open(struct pcs_sweep_lock *lock, const char *folder,

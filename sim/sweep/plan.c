@@ -243,7 +243,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                     .has_policy = scenario.collective.policy};
     if (model.data.failed || add_notices(notices, &scenario, model.machine) < 0) {
         pcs_scenario_fini(&scenario);
-        return PCS_FAIL(error, "out of memory");
+        return PCS_FAIL_MEMORY(error);
     }
     [[gnu::cleanup(pcs_free)]] char *text = pcs_scenario_text(&scenario);
     model.cluster = pcs_plan_add_cluster(plan, &scenario, text);

@@ -71,7 +71,7 @@ static enum pcs_status withdraw(struct pcs_plan *plan, const struct pcs_sweep_re
             pcs_result_file_path(pcs_plan_run_folder(&plan->runs[i], folder).text, PCS_SUMMARY_CSV);
         if (is_stored(&plan->runs[i]) && (is_first || pcs_sweep_part_has(request->part, i)) &&
             unlink(summary.text) < 0 && errno != ENOENT)
-            return PCS_FAIL(error, "cannot remove %s: %s", summary.text, strerror(errno));
+            return PCS_FAIL_SYSTEM(error, "cannot remove %s", summary.text);
     }
     return PCS_OK;
 }

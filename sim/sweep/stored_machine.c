@@ -26,7 +26,7 @@ static enum pcs_status add_table(const char *folder, unsigned *machines, struct 
     int rc;
 
     if (!in)
-        return errno == ENOMEM ? PCS_FAIL(error, "out of memory") : PCS_OK;
+        return errno == ENOMEM ? PCS_FAIL_MEMORY(error) : PCS_OK;
     pcs_csv_reader_init(&reader, in, path.text, &column, 1, error);
     reader.separator = 0;
     reader.is_resaved = true;

@@ -63,24 +63,39 @@ Test(quote, cuts_between_characters)
     cr_expect(pcs_text_is_line(pcs_quote(name).text));
 }
 
-Test(error, keeps_a_lack_of_memory_through_its_callers)
-{
-    struct pcs_error inner, outer;
-
-    pcs_error_set(&inner, "log.csv: out of memory");
-    pcs_error_set(&outer, "--measured: %s", inner.text);
-    cr_expect(eq(str, outer.text, "--measured: log.csv: out of memory" PCS_MEMORY_REMEDY));
-    cr_expect(eq(int, outer.failure, PCS_FAILURE_MEMORY));
-    pcs_error_set(&outer, "out of memory.csv: no rows");
-    cr_expect(eq(int, outer.failure, PCS_FAILURE_RUN));
-}
-
-Test(error, takes_quoted_input_for_no_lack_of_memory)
+Test(error, keeps_its_cause_through_its_callers)
 {
     struct pcs_error error;
 
-    pcs_error_set(&error, "it said %s", pcs_quote("GPU: out of memory; expected 8 GB").text);
-    cr_expect(eq(int, error.failure, PCS_FAILURE_RUN));
-    pcs_error_set(&error, "%s: out of memory; expected a time", pcs_quote("1ms").text);
+    pcs_error_memory(&error, "log.csv");
+    pcs_error_prefix(&error, "--measured");
+    cr_expect(eq(str, error.text, "--measured: log.csv: out of memory" PCS_MEMORY_REMEDY));
     cr_expect(eq(int, error.failure, PCS_FAILURE_MEMORY));
+    pcs_error_system(&error, ENOSPC, "cannot write %s", "rows");
+    pcs_error_blame_key(&error, "hostfile");
+    pcs_error_prefix(&error, "sync");
+    cr_expect(eq(int, error.failure, PCS_FAILURE_DISK));
+    cr_expect(eq(str, (char *)error.key, "hostfile"));
+}
+
+Test(error, takes_no_cause_from_its_words)
+{
+    struct pcs_error error;
+
+    pcs_error_memory(&error, nullptr);
+    pcs_error_blame_key(&error, "hostfile");
+    pcs_error_set(&error, "cannot find the folder %s", "out of memory");
+    cr_expect(eq(int, error.failure, PCS_FAILURE_RUN));
+    cr_expect(zero(ptr, (void *)error.key));
+}
+
+Test(error, knows_where_the_words_after_an_option_begin)
+{
+    const struct pcs_source option = {.name = "--set a={b: c}", .is_option = true};
+    struct pcs_error error;
+
+    pcs_error_in(&error, &option, "wrong");
+    cr_expect(eq(str, error.text + error.option_length, "wrong"));
+    pcs_error_in(&error, &(struct pcs_source){.name = "--set.yaml"}, "wrong");
+    cr_expect(zero(sz, error.option_length));
 }

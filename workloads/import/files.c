@@ -58,7 +58,7 @@ static int add_directory(struct pcs_import *import, const char *directory, int d
     int rc = 0;
 
     if (n < 0)
-        return pcs_import_refuse(import, directory, "%s", strerror(errno));
+        return pcs_error_system(import->error, errno, "%s", directory);
     *entries_seen += n;
     if (*entries_seen > ENTRIES_MAX)
         rc = pcs_import_refuse(import, directory, "too many files, expected at most %d",

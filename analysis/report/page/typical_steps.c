@@ -100,7 +100,7 @@ static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *er
     struct pcs_run_trace trace;
 
     if (!progress_s)
-        return pcs_error_set(error, "out of memory");
+        return pcs_error_memory(error, NULL);
     typical->progress_s = progress_s;
     typical->first_end_s = INFINITY;
     int rc = pcs_run_steps_open(typical->run, &trace, error);
@@ -206,7 +206,7 @@ static int keep(struct pcs_typical_steps *typical, struct pcs_timeline_step step
         const size_t room = 2 * n + PCS_TYPICAL_STEPS_MAX;
         struct pcs_timeline_step *steps = realloc(typical->steps, room * sizeof *steps);
         if (!steps)
-            return pcs_error_set(error, "out of memory");
+            return pcs_error_memory(error, NULL);
         typical->steps = steps;
         typical->steps_room = room;
     }
@@ -251,7 +251,7 @@ static int read_timeline(struct pcs_typical_steps *typical, uint32_t first, doub
     double *starts_s = calloc(starts_n + 1, sizeof *starts_s);
 
     if (!starts_s)
-        return pcs_error_set(error, "out of memory");
+        return pcs_error_memory(error, NULL);
     for (size_t i = 0; i < starts_n; i++)
         starts_s[i] = NAN; /* It stays so for a step without a round. */
     int rc = read_starts(run, starts_s, error);

@@ -30,8 +30,7 @@ static int read_line(struct pcs_csv_reader *reader, char joint)
 
     reader->line = joint ? reader->line : lines->lines;
     if (rc < 0 && ferror(lines->in) && errno != EBADMSG)
-        return pcs_error_in(reader->error, &(struct pcs_source){.name = reader->name}, "%s",
-                            strerror(errno));
+        return pcs_error_system(reader->error, errno, "%s", reader->name);
     reader->lacks_line_end = rc == 0;
     if (rc < 0 || (rc == 0 && lines->length == 0))
         return rc;
@@ -53,7 +52,7 @@ static int split(struct pcs_csv_reader *reader)
         /* Only a line with a quote can end a field that an earlier line has left open. */
         if ((start == 0 || strchr(lines->text + start, '"')) &&
             !pcs_fields_split(split, lines->text, reader->separator))
-            return pcs_csv_reader_refuse_start(reader, "out of memory");
+            return pcs_error_memory(reader->error, reader->name);
         if (!split->open_quote)
             break;
         if (!reader->is_resaved || reader->lacks_line_end)

@@ -28,7 +28,7 @@ static int grow(struct pcs_line_reader *reader)
         return refuse(reader, 1, "line too long, expected at most 64 MiB");
     char *text = realloc(reader->text, room);
     if (!text)
-        return refuse(reader, 1, "out of memory");
+        return pcs_error_memory(reader->error, reader->name);
     reader->text = text;
     reader->room = room;
     return 0;
@@ -80,7 +80,8 @@ int pcs_line_reader_next(struct pcs_line_reader *reader, char joint)
         return 1;
     }
     if (c == EOF && ferror(reader->in))
-        return refuse(reader, 1, pcs_text_describe_error(errno));
+        return errno == ENOMEM ? pcs_error_memory(reader->error, reader->name)
+                               : refuse(reader, 1, pcs_text_describe_error(errno));
     if (c != '\n' && c != EOF)
         return refuse(reader, 1 + pcs_count_characters(reader->text, reader->text + n),
                       "control character, expected a text file");

@@ -81,7 +81,7 @@ int pcs_file_read(const struct pcs_source *source, size_t bytes_max, char **text
 int pcs_file_refuse(const struct pcs_source *source, size_t bytes_max, struct pcs_error *error)
 {
     if (errno == ENOMEM)
-        pcs_error_in(error, source, "out of memory");
+        pcs_error_memory(error, source->name);
     else if (errno == EFBIG)
         pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);
     else
@@ -96,13 +96,15 @@ char *pcs_text_file_find(const struct pcs_source *source, const char *name, cons
     char *path = pcs_text_format("%.*s%s", folder_length, source->name, name);
     struct stat status;
 
+    const int number = *name && (stat(path, &status) < 0 || access(path, R_OK) < 0) ? errno : 0;
     *wrong = *name ? NULL : "empty";
-    if (!*wrong && (stat(path, &status) < 0 || access(path, R_OK) < 0))
-        *wrong = strerror(errno);
+    if (number != 0)
+        *wrong = strerror(number);
     else if (!*wrong && !S_ISREG(status.st_mode))
         *wrong = "is not a regular file";
     if (!*wrong)
         return path;
     free(path);
+    errno = number;
     return NULL;
 }

@@ -37,7 +37,8 @@ bool pcs_file_has_contents(const char *path, const char *bytes, size_t length);
  * text's file, or to the current one.
  *
  * @param wrong  set to what is wrong, or to NULL
- * @return its path, to free(), if it is a file that can be read; otherwise NULL
+ * @return its path, to free(), if it is a file that can be read; otherwise NULL, with errno
+ *         if the system gave a cause, or else 0
  */
 char *pcs_text_file_find(const struct pcs_source *source, const char *name, const char **wrong);
 

@@ -11,6 +11,12 @@ static inline bool pcs_starts_with(const char *text, const char *start)
     return strncmp(text, start, strlen(start)) == 0;
 }
 
+/** @param text  may be NULL, which equals nothing */
+static inline bool pcs_is_same_text(const char *text, const char *other)
+{
+    return text && strcmp(text, other) == 0;
+}
+
 /** @param words  ended by NULL */
 static inline bool pcs_is_among(const char *text, const char *const *words)
 {

@@ -67,44 +67,15 @@ write_shortened(char *text, size_t size, const char *format, va_list arguments)
     va_end(again);
 }
 
-static bool ends_with(const char *text, const char *end)
-{
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
-static bool is_in_quotes(const char *text, const char *place)
-{
-    bool is_open = false;
-
-    for (; text < place; text++)
-        is_open ^= *text == '"';
-    return is_open && strchr(place, '"');
-}
-
-/* Many readers pass a failed allocation on as a phrase, and callers put a place before it.
-   What they expected of the input does not help then. */
-static void find_cause(struct pcs_error *error)
-{
-    char *phrase = strstr(error->text, ": out of memory; expected");
-
-    if (phrase && !is_in_quotes(error->text, phrase))
-        phrase[strlen(": out of memory")] = '\0';
-    const size_t length = strlen(error->text);
-    const bool is_new =
-        ends_with(error->text, "out of memory") || ends_with(error->text, strerror(ENOMEM));
-
-    error->failure =
-        is_new || ends_with(error->text, PCS_MEMORY_REMEDY) ? PCS_FAILURE_MEMORY : PCS_FAILURE_RUN;
-    if (is_new && length + sizeof PCS_MEMORY_REMEDY <= sizeof error->text)
-        stpcpy(error->text + length, PCS_MEMORY_REMEDY);
-}
-
 void pcs_error_set_list(struct pcs_error *error, const char *format, va_list arguments)
 {
     const int number = errno;
 
     write_shortened(error->text, sizeof error->text, format, arguments);
-    find_cause(error);
+    error->failure = PCS_FAILURE_RUN;
+    error->key = NULL;
+    error->source = NULL;
+    error->option_length = 0;
     errno = number;
 }
 
@@ -132,10 +103,48 @@ int(pcs_error_at)(struct pcs_error *error, struct pcs_place place, const char *f
     if (place.line > 0 && place.source->has_places)
         end += sprintf(end, ":%d:%d", place.line, place.column);
     end += sprintf(end, ": ");
+    error->source = place.source;
+    error->option_length = place.source->is_option ? (size_t)(end - error->text) : 0;
     va_start(arguments, format);
     write_shortened(end, (size_t)(limit - end), format, arguments);
     va_end(arguments);
-    find_cause(error);
+    return -1;
+}
+
+int(pcs_error_system)(struct pcs_error *error, int number, const char *format, ...)
+{
+    struct pcs_error what;
+    va_list arguments;
+
+    va_start(arguments, format);
+    pcs_error_set_list(&what, format, arguments);
+    va_end(arguments);
+    pcs_error_set(error, "%s: %s%s", what.text, strerror(number),
+                  number == ENOMEM ? PCS_MEMORY_REMEDY : "");
+    return pcs_error_blame(error, number);
+}
+
+int(pcs_error_memory)(struct pcs_error *error, const char *file)
+{
+    if (file)
+        pcs_error_in(error, &(struct pcs_source){.name = file}, "out of memory" PCS_MEMORY_REMEDY);
+    else
+        pcs_error_set(error, "out of memory" PCS_MEMORY_REMEDY);
+    return pcs_error_blame(error, ENOMEM);
+}
+
+int(pcs_error_prefix)(struct pcs_error *error, const char *format, ...)
+{
+    const struct pcs_error cause = *error;
+    struct pcs_error words;
+    va_list arguments;
+
+    va_start(arguments, format);
+    pcs_error_set_list(&words, format, arguments);
+    va_end(arguments);
+    pcs_error_set(error, "%s: %s", words.text, cause.text);
+    error->failure = cause.failure;
+    error->key = cause.key;
     return -1;
 }
 

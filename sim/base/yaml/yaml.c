@@ -315,5 +315,8 @@ struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const 
 struct pcs_node *pcs_document_parse(struct pcs_document *document, const char *name,
                                     const char *text, struct pcs_error *error)
 {
-    return read_text(document, add_source(document, name), text, strlen(text), error);
+    struct pcs_source *source = add_source(document, name);
+
+    source->is_option = true;
+    return read_text(document, source, text, strlen(text), error);
 }

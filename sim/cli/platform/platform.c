@@ -85,13 +85,8 @@ static int read_scenario(const struct platform_options *values, const char *mode
         pcs_words_add(&overrides, "%s", values->set.items[i]);
     const int rc = pcs_scenario_parse("options", text, (const char *const *)overrides.items,
                                       overrides.items_n, scenario, &error);
-    if (rc < 0) {
-        /* The place is an option here: what follows names its key. */
-        const char *start = strstr(error.text, ": ");
-        const bool is_place =
-            strncmp(error.text, "--set ", 6) == 0 || strncmp(error.text, "options", 7) == 0;
-        pcs_usage_refuse(usage(), "%s", is_place && start ? start + 2 : error.text);
-    }
+    if (rc < 0) /* The place is an option here: what follows names its key. */
+        pcs_usage_refuse(usage(), "%s", error.text + error.option_length);
     pcs_words_fini(&overrides);
     return rc;
 }

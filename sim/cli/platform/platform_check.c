@@ -39,7 +39,7 @@ static double simulate_pingpong(const struct pcs_scenario *s, size_t bytes, bool
     int places[] = {0, 1};
 
     if (!network) {
-        pcs_error_set(error, "platform: %s", strerror(errno));
+        pcs_error_system(error, errno, "platform");
         return 0;
     }
     if (is_far)

@@ -32,7 +32,7 @@ int pcs_call_on_large_stack(int (*function)(void *context, struct pcs_error *err
     const int problem = pthread_create(&thread, &attributes, make_call, &call);
     pthread_attr_destroy(&attributes);
     if (problem)
-        return pcs_error_set(error, "cannot start a thread: %s", strerror(problem));
+        return pcs_error_system(error, problem, "cannot start a thread");
     pthread_join(thread, NULL);
     return call.result;
 }

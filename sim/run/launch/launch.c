@@ -15,8 +15,7 @@
 
 static enum pcs_status fail(struct pcs_error *error, const char *what)
 {
-    pcs_error_set(error, "%s: %s", what, strerror(errno));
-    pcs_error_blame(error, errno);
+    pcs_error_system(error, errno, "%s", what);
     return PCS_FAILED;
 }
 
@@ -33,8 +32,7 @@ int pcs_launch_write_file(const struct pcs_scenario *scenario, const char *folde
     }
     if (rc >= 0)
         return 0;
-    pcs_error_set(error, "cannot write %s/%s: %s", folder, name, strerror(reason));
-    return pcs_error_blame(error, reason);
+    return pcs_error_system(error, reason, "cannot write %s/%s", folder, name);
 }
 
 /* ---- how it ended -----------------------------------------------------------------------------

@@ -75,7 +75,7 @@ static int read_ranks(const char *field, int ranks, struct pcs_decision *d, stru
 
     d->ranks = calloc(most < (size_t)ranks ? most : (size_t)ranks, sizeof *d->ranks);
     const int rc = is_listed && d->ranks ? list_ranks(field, ranks, is_listed, d, error)
-                                         : pcs_error_set(error, "out of memory");
+                                         : pcs_error_memory(error, NULL);
     free(is_listed);
     return rc;
 }

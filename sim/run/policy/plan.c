@@ -68,15 +68,14 @@ static int add_row(struct pcs_policy_plan *plan, const struct pcs_scenario *s,
                    const struct pcs_csv_reader *csv)
 {
     const char *fields[PCS_DECISION_FIELDS];
-    struct pcs_error cause;
 
     for (enum pcs_decision_field k = 0; k < PCS_DECISION_FIELDS; k++)
         fields[k] = restore_field(csv, k);
     if (PCS_GROW(plan->rows, plan->n) < 0)
-        return pcs_error_set(csv->error, "%s: out of memory", plan->file);
+        return pcs_error_memory(csv->error, plan->file);
     plan->rows[plan->n].line = csv->line;
-    if (pcs_decision_read(s, fields, &plan->rows[plan->n].decision, &cause) < 0)
-        return pcs_error_set(csv->error, "%s:%d: %s", plan->file, csv->line, cause.text);
+    if (pcs_decision_read(s, fields, &plan->rows[plan->n].decision, csv->error) < 0)
+        return pcs_error_prefix(csv->error, "%s:%d", plan->file, csv->line);
     plan->n++;
     return 0;
 }
@@ -203,7 +202,7 @@ struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario
     FILE *in = pcs_text_open(scenario->policy_file);
 
     if (!in) {
-        pcs_error_set(error, "%s: %s", scenario->policy_file, strerror(errno));
+        pcs_error_system(error, errno, "%s", scenario->policy_file);
         return NULL;
     }
     struct pcs_policy_plan *plan = PCS_NEW(struct pcs_policy_plan, 1);

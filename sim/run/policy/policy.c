@@ -31,8 +31,9 @@ struct pcs_policy {
 };
 
 /* The user can mend a policy, but not an interruption. */
-static enum pcs_status classify(const struct pcs_policy *p, const struct pcs_error *error)
+static enum pcs_status classify(const struct pcs_policy *p, struct pcs_error *error)
 {
+    error->key = "collective.policy";
     return error->failure == PCS_FAILURE_MEMORY || (p->stop && *p->stop) ? PCS_FAILED
                                                                          : PCS_BAD_INPUT;
 }
@@ -62,7 +63,7 @@ static int open_file(struct pcs_policy *p, struct pcs_error *error)
     p->decisions = calloc(s->steps, sizeof *p->decisions);
     p->places = calloc((size_t)s->ranks, sizeof *p->places);
     if (!p->decisions || !p->places || pcs_policy_past_init(&p->past, s->ranks) < 0)
-        return pcs_error_set(error, "out of memory");
+        return pcs_error_memory(error, NULL);
     if (!pcs_policy_is_plan(s->policy_file))
         return start_program(p, error);
     p->plan = pcs_policy_plan_read(s, error);
@@ -151,12 +152,14 @@ static int ask_program(struct pcs_policy *p, struct pcs_policy_question question
 
     pcs_policy_past_ask(&p->past, question, &p->unsent);
     if (p->past.has_lost_calls)
-        return pcs_error_set(&p->error, "out of memory");
+        return pcs_error_memory(&p->error, NULL);
     char *line = pcs_policy_process_ask(p->process, pcs_string_text(&p->unsent), &length, &cause);
     pcs_string_fini(&p->unsent);
     if (line &&
         pcs_decision_read_answer(p->scenario, question.round, line, length, decision, &cause) == 0)
         return 0;
+    if (cause.failure == PCS_FAILURE_MEMORY)
+        return pcs_error_memory(&p->error, p->scenario->policy_file);
     return report_failure(p, question.round, cause.text, line != NULL);
 }
 

@@ -94,6 +94,7 @@ struct pcs_policy_process *pcs_policy_process_start(struct pcs_policy_program pr
         return p;
     pcs_error_set(error, "%s: cannot start the policy: %s%s", program.path, strerror(number),
                   suggest_remedy(number));
+    pcs_error_blame(error, number);
     pcs_policy_process_destroy(p);
     return NULL;
 }

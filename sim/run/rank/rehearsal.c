@@ -7,8 +7,7 @@
 
 static enum pcs_status fail_for_memory(struct pcs_error *error)
 {
-    pcs_error_set(error, "out of memory");
-    pcs_error_blame(error, ENOMEM);
+    pcs_error_memory(error, NULL);
     return PCS_FAILED;
 }
 

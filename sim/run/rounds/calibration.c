@@ -50,7 +50,7 @@ static enum pcs_status time_buckets(struct calibrator *c, struct pcs_durations *
         const struct pcs_exchange exchange = pcs_probed_job_exchange(&c->job, b);
         struct pcs_walk walk;
         if (!pcs_exchange_walk(&exchange, &walk))
-            return pcs_rounds_out_of_memory(error);
+            return PCS_FAIL_MEMORY(error);
         c->walk_s[b] = walk.total_s;
         largest = c->walk_s[b] > c->walk_s[largest] ? b : largest;
         smallest = c->walk_s[b] < c->walk_s[smallest] ? b : smallest;
@@ -108,8 +108,7 @@ static enum pcs_status calibrate(struct calibrator *c, const struct pcs_rounds_w
 {
     const struct pcs_scenario *s = &c->job.scenario;
     if (!c->job.places) {
-        pcs_error_set(error, "platform: %s", strerror(errno));
-        pcs_error_blame(error, errno);
+        pcs_error_system(error, errno, "platform");
         return PCS_FAILED;
     }
     read_arrivals(c, work);
@@ -140,7 +139,7 @@ enum pcs_status pcs_rounds_calibrate(const struct pcs_scenario *scenario,
     struct calibrator *c = result ? calloc(1, sizeof *c) : NULL;
     if (!c) {
         free(result);
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     }
     c->job = pcs_probed_job_make(scenario);
     c->probe.buckets = scenario->collective.buckets;

@@ -77,7 +77,7 @@ static enum pcs_status find_load(struct walked *w, int groups, const atomic_bool
     w->load = pcs_exchange_bottleneck_s(&w->exchange, groups, stop) / w->walk.total_s;
     if (pcs_rounds_poll_stop(stop, error) != PCS_OK)
         return PCS_FAILED;
-    return w->load < 0 ? pcs_rounds_out_of_memory(error) : PCS_OK;
+    return w->load < 0 ? PCS_FAIL_MEMORY(error) : PCS_OK;
 }
 
 /* @return how many times longer shared links make an exchange at least */
@@ -141,7 +141,7 @@ static enum pcs_status find_queued(const struct pcs_probe *probe, const struct w
     const double bottleneck_s = pcs_exchange_bottleneck_s(&probed->exchange, 1, NULL);
     if (bottleneck_s < 0 ||
         !choose_sample(probed, in_turn ? PCS_PROBE_RANKS : SHARED_QUEUE_RANKS, &sample))
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     if (pcs_probe_measure_queue(probe, &sample.exchange, &share, error) != PCS_OK)
         return PCS_FAILED;
     d->link_s = bottleneck_s;
@@ -160,7 +160,7 @@ static enum pcs_status find_sample(struct walked *whole, int groups, const atomi
 {
     if (!pcs_exchange_walk(&whole->exchange, &whole->walk) ||
         !choose_sample(whole, PCS_PROBE_RANKS, sample))
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     if (is_whole(sample, whole, groups))
         return PCS_OK;
     if (find_load(whole, groups, stop, error) != PCS_OK ||
@@ -169,7 +169,7 @@ static enum pcs_status find_sample(struct walked *whole, int groups, const atomi
     if (whole->exchange.ranks <= PCS_PROBE_RANKS || !has_other_congestion(whole, sample))
         return PCS_OK;
     if (!choose_sample(whole, PCS_PROBE_CONGESTED_RANKS, sample))
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     return is_whole(sample, whole, groups) ? PCS_OK : find_load(sample, 1, stop, error);
 }
 

@@ -8,13 +8,6 @@
 
 #include "sim/base/text/error.h"
 
-static inline enum pcs_status pcs_rounds_out_of_memory(struct pcs_error *error)
-{
-    pcs_error_set(error, "out of memory");
-    error->failure = PCS_FAILURE_MEMORY;
-    return PCS_FAILED;
-}
-
 /** @return PCS_FAILED, with @p error, if @p stop is not NULL and has been set */
 static inline enum pcs_status pcs_rounds_poll_stop(const atomic_bool *stop, struct pcs_error *error)
 {

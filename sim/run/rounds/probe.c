@@ -88,8 +88,10 @@ static enum pcs_status run_trial(struct trial *t, struct pcs_error *error)
                                          .stop = t->probe->stop};
     for (int round = 0; round < t->rounds_n; round++)
         t->rounds[round].first_return_s = INFINITY;
-    if (pcs_built_in_run(&machine, error->text, sizeof error->text) == 0)
+    char why[sizeof error->text];
+    if (pcs_built_in_run(&machine, why, sizeof why) == 0)
         return PCS_OK;
+    pcs_error_set(error, "%s", why);
     pcs_error_blame(error, errno);
     return PCS_FAILED;
 }

@@ -67,7 +67,7 @@ static void release(struct pcs_rounds_state *m)
 static enum pcs_status check(const struct pcs_rounds_state *m, struct pcs_error *error)
 {
     if (m->is_out_of_memory)
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     const enum pcs_status status = pcs_policy_check(m->run->policy, error);
     return status == PCS_OK ? pcs_rounds_poll_stop(m->run->stop, error) : status;
 }
@@ -119,7 +119,7 @@ enum pcs_status pcs_recurrence_run(const struct pcs_rounds_run *run, enum pcs_pa
         return PCS_BAD_INPUT;
     }
     const enum pcs_status status =
-        allocate(&state) ? run_rounds(&state, error) : pcs_rounds_out_of_memory(error);
+        allocate(&state) ? run_rounds(&state, error) : PCS_FAIL_MEMORY(error);
     if (status == PCS_OK) {
         *totals = find_totals(&state);
         for (int rank = 0; run->counted && rank < state.ranks; rank++)

@@ -27,7 +27,7 @@ static enum pcs_status draw_batch(const struct drawing *d, int first, struct pcs
     for (int i = 0; i < n && status == PCS_OK; i++) {
         sources[i] = pcs_work_create(s, first + i, d->slowdowns[first + i], NULL);
         if (!sources[i])
-            status = pcs_rounds_out_of_memory(error);
+            status = PCS_FAIL_MEMORY(error);
     }
     for (uint32_t step = 0; step < s->steps && status == PCS_OK; step++) {
         size_t at = (size_t)step * (size_t)s->ranks + (size_t)first;
@@ -63,7 +63,7 @@ enum pcs_status pcs_rounds_work_draw(const struct pcs_scenario *scenario, const 
                         .work_s = malloc((size_t)pcs_rounds_work_bytes(scenario))};
     const struct pcs_scenario *s = &d.scenario;
     if (!d.work_s)
-        return pcs_rounds_out_of_memory(error);
+        return PCS_FAIL_MEMORY(error);
     if (has_delays(s))
         d.delay_s = d.work_s + (size_t)s->ranks * s->steps;
     d.slowdowns = pcs_map_slowdowns(s, error);

@@ -121,5 +121,5 @@ enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_functio
         rc = pcs_path_visit(pcs_path("%s/runs", folder).text, read_result, &reader);
     if (rc >= 0)
         return (enum pcs_status)rc;
-    return PCS_FAIL(error, "cannot read the runs in %s: %s", folder, strerror(errno));
+    return PCS_FAIL_SYSTEM(error, "cannot read the runs in %s", folder);
 }

@@ -80,8 +80,8 @@ int pcs_schedule_rows_match(struct pcs_schedule_rows *rows)
     const struct sends sends = {
         .heads = calloc((size_t)rows->ranks * (size_t)rows->ranks, sizeof *sends.heads),
         .links = calloc((size_t)rows->n + 1, sizeof *sends.links)};
-    const int rc =
-        sends.heads && sends.links ? match_all(rows, &sends) : pcs_schedule_rows_lack_memory(rows);
+    const int rc = sends.heads && sends.links ? match_all(rows, &sends)
+                                              : pcs_error_memory(rows->error, rows->file);
 
     free(sends.heads);
     free(sends.links);

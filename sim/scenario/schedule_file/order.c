@@ -133,8 +133,8 @@ int pcs_schedule_rows_order(struct pcs_schedule_rows *rows)
                           .pending = calloc((size_t)rows->ranks, sizeof *e.pending)};
 
     rows->order = calloc((size_t)rows->n + 1, sizeof *rows->order);
-    const int rc =
-        e.ranks && e.pending && rows->order ? execute(&e) : pcs_schedule_rows_lack_memory(rows);
+    const int rc = e.ranks && e.pending && rows->order ? execute(&e)
+                                                       : pcs_error_memory(rows->error, rows->file);
     free(e.ranks);
     free(e.pending);
     return rc;

@@ -132,7 +132,7 @@ static int read_rows(struct reading *r)
         return -1;
     rows->at = calloc(r->sheet.rows + 1, sizeof *rows->at);
     if (!rows->at)
-        return pcs_schedule_rows_lack_memory(rows);
+        return pcs_error_memory(rows->error, rows->file);
     for (; r->row < r->sheet.rows; r->row++) {
         struct pcs_schedule_row *row = &rows->at[rows->n];
         if (read_row(r, row) < 0)
@@ -171,7 +171,7 @@ static int group_by_rank(struct pcs_schedule_rows *rows)
     rows->first = calloc((size_t)rows->ranks + 1, sizeof *rows->first);
     if (!grouped || !rows->first) {
         free(grouped);
-        return pcs_schedule_rows_lack_memory(rows);
+        return pcs_error_memory(rows->error, rows->file);
     }
     for (int i = 0; i < rows->n; i++)
         rows->first[rows->at[i].rank]++;
@@ -198,7 +198,7 @@ int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
                                         rows->ranks, PCS_SCHEDULE_RANKS_MAX);
     FILE *in = pcs_text_open(rows->file);
     if (!in)
-        return pcs_schedule_rows_refuse(rows, 0, "%s", strerror(errno));
+        return pcs_error_system(rows->error, errno, "%s", rows->file);
     rows->blocks = 1;
     const bool is_read =
         pcs_sheet_read(&r.sheet, in) == 0 && read_rows(&r) == 0 && check_size(&r) == 0;

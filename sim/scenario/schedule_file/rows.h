@@ -50,12 +50,4 @@ int pcs_schedule_rows_check_sums(const struct pcs_schedule_rows *rows);
 int pcs_schedule_rows_refuse(const struct pcs_schedule_rows *rows, int line, const char *format,
                              ...) __attribute__((format(printf, 3, 4)));
 
-/** @return -1 */
-static inline int pcs_schedule_rows_lack_memory(const struct pcs_schedule_rows *rows)
-{
-    pcs_schedule_rows_refuse(rows, 0, "out of memory");
-    rows->error->failure = PCS_FAILURE_MEMORY;
-    return -1;
-}
-
 #endif

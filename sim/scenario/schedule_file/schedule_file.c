@@ -48,7 +48,7 @@ static struct pcoll_schedule_table *make_table(const struct pcs_schedule_rows *r
     if (status == PCOLL_OK)
         return table;
     pcoll_schedule_table_destroy(table);
-    pcs_schedule_rows_lack_memory(rows);
+    pcs_error_memory(rows->error, rows->file);
     return NULL;
 }
 

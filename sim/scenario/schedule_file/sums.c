@@ -183,7 +183,7 @@ int pcs_schedule_rows_check_sums(const struct pcs_schedule_rows *rows)
                           .messages = (int **)calloc((size_t)rows->n + 1, sizeof *e.messages)};
     const bool has_memory =
         pcs_terms_init(&e.terms, rows->ranks) && e.vectors && e.messages && execute(&e);
-    const int rc = has_memory ? check_vectors(&e) : pcs_schedule_rows_lack_memory(rows);
+    const int rc = has_memory ? check_vectors(&e) : pcs_error_memory(rows->error, rows->file);
 
     for (int i = 0; e.messages && i < rows->n; i++)
         free(e.messages[i]);

@@ -21,7 +21,8 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
         return PCS_FAIL(error, "interrupted; no result");
     for (size_t i = 0; i < tasks.n; i++) {
         if (c->plans[i].status != PCS_OK) {
-            pcs_error_set(error, "%s: %s", c->job.rules[i].name, c->plans[i].error.text);
+            *error = c->plans[i].error;
+ pcs_error_prefix(error, "%s", c->job.rules[i].name);
             return c->plans[i].status;
         }
     }
@@ -233,7 +234,7 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
     trial.rule = &rule;
     trial.gpus = &gpus;
     if (status == PCS_OK && c->slow.n > 0 && pcs_compare_repair(c, &quiet.log) < 0)
-        return PCS_FAIL(error, "out of memory");
+        return PCS_FAIL_MEMORY(error);
     return status == PCS_OK ? run_bounds(c, trial, &quiet.log, number, error) : status;
 }
 
@@ -370,7 +371,7 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
         ((is_seed && pcs_step_profile_add(&c->profile, &variant.log) < 0) ||
          (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
-        return PCS_FAIL(error, "out of memory");
+        return PCS_FAIL_MEMORY(error);
     return status == PCS_OK ? run_variant(c, &variant, number, error) : status;
 }
 

@@ -134,7 +134,7 @@ void pcs_execute_with_details(struct pcs_execution *execution, const atomic_bool
         execution->outcome.context = NULL;
         take_means(&sums, details);
     } else {
-        execution->status = PCS_FAIL(&execution->error, "out of memory");
+        execution->status = PCS_FAIL_MEMORY(&execution->error);
     }
     free(sums.initiated);
     free(sums.steps);

@@ -263,7 +263,7 @@ static int read_published(struct pcs_experiment *e, const char *path, struct pcs
         return pcs_error_set(error, "%s: %d keys vary, expected fewer", path, keys_n);
     FILE *in = fopen(path, "re");
     if (!in)
-        return pcs_error_set(error, "%s: cannot read it: %s", path, strerror(errno));
+        return pcs_error_system(error, errno, "%s: cannot read it", path);
     memcpy(wanted, columns, sizeof columns);
     for (int i = 0; i < keys_n; i++)
         wanted[PCS_PUBLISHED_KEYS + i] = pcs_sweep_key(&e->sweep, i);

@@ -31,7 +31,7 @@ struct table {
 
 static int refuse_memory(const struct table *t)
 {
-    return pcs_sheet_refuse_at(t->sheet, 0, 0, "out of memory");
+    return pcs_error_memory(t->sheet->error, t->sheet->file);
 }
 
 static const struct pcs_console_cell *cells_of(const struct table *t, int record)

@@ -31,7 +31,7 @@ struct reading {
 
 static int refuse_memory(const struct reading *r)
 {
-    return pcs_sheet_refuse_at(r->sheet, r->number, 1, "out of memory");
+    return pcs_error_memory(r->sheet->error, r->sheet->file);
 }
 
 static const struct pcs_console_label *label_of(const struct reading *r, int value)

@@ -182,18 +182,19 @@ static void leave_out_last(struct pcs_kineto *k)
         k->steps[i - 1].is_good = false;
 }
 
-static const char *analyse(struct pcs_kineto *k)
+static int analyse(struct pcs_kineto *k, const char *file, struct pcs_import *import)
 {
-    const char *problem = pcs_kineto_arrange(k) ? find_missing(k) : "out of memory";
-
+    if (!pcs_kineto_arrange(k))
+        return pcs_import_refuse_memory(import);
+    const char *problem = find_missing(k);
     if (!problem)
         problem = pcs_kineto_find_gradients(k);
     if (!problem && !pcs_kineto_measure_steps(k))
-        problem = "out of memory";
+        return pcs_import_refuse_memory(import);
     if (!problem && k->has_several_passes && k->kernels_n == 0)
         problem = "a step reduces gradients in several backward passes (gradient accumulation), "
                   "expected no_sync() in all but the last, or profiler.step() after each";
-    return problem;
+    return problem ? pcs_import_refuse(import, file, "%s", problem) : 0;
 }
 
 static void report_job(struct pcs_kineto *k, struct pcs_import *import)
@@ -237,9 +238,8 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
         return pcs_import_refuse(import, file,
                                  "the profile does not say its rank, expected a name with a "
                                  "number, such as rank0.json");
-    const char *problem = analyse(k);
-    if (problem)
-        return pcs_import_refuse(import, file, "%s", problem);
+    if (analyse(k, file, import) < 0)
+        return -1;
     time.rank = pcs_import_rank(import, rank);
     if (time.rank < 0)
         return -1;
@@ -247,7 +247,7 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
         leave_out_last(k);
     for (size_t i = 1; i < k->steps_n; i++) {
         if (!add_step(k, &k->steps[i], time, import))
-            return pcs_import_refuse(import, file, "out of memory");
+            return pcs_import_refuse_memory(import);
     }
     if (import->times_n == before)
         return refuse_nothing(k, file, import);
@@ -268,7 +268,7 @@ int pcs_kineto_read(struct pcs_import *import, const char *file, FILE *in)
     int rc;
 
     if (!pcs_events_read(in, take, &k, &header))
-        rc = pcs_import_refuse(import, file, "out of memory");
+        rc = pcs_import_refuse_memory(import);
     else if (!header.has_events)
         rc = pcs_import_refuse(import, file,
                                "JSON without traceEvents, expected a PyTorch profile, a Horovod "

@@ -87,9 +87,8 @@ static int read_layout(struct pcs_import *import, const struct pcs_node *manifes
         return 0;
     if (node->kind != PCS_NODE_SCALAR || strlen(node->text) >= sizeof result->layout)
         return refuse(import, node, "layout", "a text such as \"dp=2,shard=2\"");
-    /* The parser's message starts with "--layout", and the key has no dashes. */
     if (pcs_job_layout_parse(node->text, &layout, &cause) < 0)
-        return pcs_error_at(import->error, node->place, "%s", cause.text + strspn(cause.text, "-"));
+        return pcs_error_at(import->error, node->place, "%s", cause.text);
     const int ranks = layout.sizes[PCS_AXIS_DP] * pcs_job_layout_replica_gpus(&layout);
     if (ranks != result->job_ranks)
         return pcs_error_at(import->error, node->place,

@@ -27,7 +27,7 @@ struct reading {
 
 static int refuse_memory(const struct reading *r)
 {
-    return pcs_error_set(r->sheet->error, "%s: out of memory", r->sheet->file);
+    return pcs_error_memory(r->sheet->error, r->sheet->file);
 }
 
 static bool ends_inside_quotes(const char *line)

@@ -127,5 +127,5 @@ int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
         has_memory = resolve(&pooled, &sheets[i], decimal);
     pcs_dictionary_fini(&pooled.names);
     free(pooled.by_name);
-    return has_memory ? 0 : pcs_error_set(sheets->error, "out of memory");
+    return has_memory ? 0 : pcs_error_memory(sheets->error, NULL);
 }

@@ -26,7 +26,7 @@ enum kind { TEXT, LONG_NUMBER, WITH_POINT, WITH_COMMA };
 
 static int refuse_memory(const struct pcs_sheet *sheet)
 {
-    return pcs_sheet_refuse_at(sheet, 0, 0, "out of memory");
+    return pcs_error_memory(sheet->error, sheet->file);
 }
 
 void pcs_sheet_column_fini(struct pcs_sheet_column *column)

@@ -96,7 +96,7 @@ static void record_timeline(void *context, size_t i, const atomic_bool *stop)
     trial.stop = stop;
     trial.machine = plan->resample_machine;
     plan->status = steps ? pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error)
-                         : PCS_FAIL(&plan->error, "out of memory");
+                         : PCS_FAIL_MEMORY(&plan->error);
     c->answer.rules[i].steps = c->timelines[i > 0] = steps;
     c->answer.rules[i].steps_n = steps ? (size_t)(end - steps) : 0;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/param.h>
 
+#include "sim/base/text/compare.h"
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/yaml/yaml.h"
 #include "sim/kinds/rules/spelling.h"
@@ -21,23 +22,18 @@ static const char bolder_rules[] = "quorum 50%, quorum 20%, solo";
 static const char rules_of_plain_loops[] = "backup-workers late=accumulate, local-sgd";
 
 /* Settings are made of options: the user has not written them, so they are no place to show. */
-static void remove_setting(struct pcs_error *error)
-{
-    char *text = error->text;
-    const char *mark = strchr(text, '{') ? "}: " : ": ";
-    const char *end = strncmp(text, "--set ", strlen("--set ")) == 0 ? strstr(text, mark) : NULL;
-
-    if (end)
-        memmove(text, end + strlen(mark), strlen(end + strlen(mark)) + 1);
-}
-
-static void blame_gradient(struct pcs_error *error)
+static void remove_setting(const struct pcs_compare_job *job, struct pcs_error *error)
 {
     const struct pcs_error cause = *error;
-    const char *value = strchr(cause.text, '"');
+    const char *what = cause.text + cause.option_length;
 
-    if (value && strncmp(cause.text, "collective.layers", strlen("collective.layers")) == 0)
-        pcs_error_set(error, "--gradient %s", value);
+    if (cause.option_length == 0)
+        return;
+    if (job->request->gradient && job->rules_n == 0 &&
+        pcs_is_same_text(cause.key, "collective.layers"))
+        pcs_error_set(error, "--gradient%s", what + strlen(cause.key) + strlen(":"));
+    else
+        pcs_error_set(error, "%s", what);
 }
 
 int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *scenario,
@@ -50,9 +46,7 @@ int pcs_compare_load(const struct pcs_compare_job *job, struct pcs_scenario *sce
              : pcs_scenario_parse("compare", "{}", items, settings->items_n, scenario, error);
 
     if (rc < 0)
-        remove_setting(error);
-    if (rc < 0 && job->request->gradient && job->rules_n == 0)
-        blame_gradient(error);
+        remove_setting(job, error);
     if (rc == 0 && pcs_kind_has_servers(scenario->collective.kind)) {
         pcs_scenario_fini(scenario);
         return pcs_error_set(
@@ -261,15 +255,14 @@ static int add_rule(struct pcs_compare_job *job, const char *text, bool is_named
                     struct pcs_error *error)
 {
     struct pcs_compare_rule *rule = &job->rules[job->rules_n];
-    struct pcs_error cause;
 
     if (job->rules_n == PCS_COMPARE_LISTED_RULES_MAX)
         return pcs_error_set(error, "too many --rules; expected at most %d",
                              PCS_COMPARE_LISTED_RULES_MAX - 1);
     if (pcs_rule_name_read(text, strcspn(text, ",;"), rule->name, error) < 0)
         return -1;
-    if (read_rule(job, &job->sync.collective, rule, &cause) < 0)
-        return pcs_error_set(error, "--rules %s: %s", rule->name, cause.text);
+    if (read_rule(job, &job->sync.collective, rule, error) < 0)
+        return pcs_error_prefix(error, "--rules %s", rule->name);
     for (int i = 0; i < job->rules_n; i++) {
         if (is_same(&job->rules[i].scenario, &rule->scenario)) {
             if (is_named && strcmp(rule->name, job->rules[i].name) != 0)

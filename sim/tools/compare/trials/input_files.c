@@ -82,7 +82,7 @@ int pcs_input_files_create(struct pcs_scenario *scenario, struct pcs_words *path
                       directory && *directory == '/' ? directory : "/tmp", files[i].purpose);
         char *path = *files[i].name = paths->items[paths->items_n - 1];
         if (write_temporary(&files[i], path) < 0)
-            return pcs_error_set(error, "cannot write %s: %s", path, strerror(errno));
+            return pcs_error_system(error, errno, "cannot write %s", path);
     }
     return 0;
 }

@@ -190,5 +190,5 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
     free(g.open);
     if (machine != PCS_ON_ROUNDS)
         *sample = mean_of(&g, recorder.figures.compute_dropped);
-    return g.lacks_memory ? PCS_FAIL(error, "out of memory") : status;
+    return g.lacks_memory ? PCS_FAIL_MEMORY(error) : status;
 }

@@ -298,7 +298,7 @@ enum pcs_status pcs_recorded_network_find(struct pcs_recorded_network *network,
     fitted.buckets = request->buckets;
     simulate_measured(&fitted, network);
     if (network->lacks_memory)
-        return PCS_FAIL(error, "out of memory");
+        return PCS_FAIL_MEMORY(error);
     if (isnan(network->simulated_step_s))
         *network =
             (struct pcs_recorded_network){.source = PCS_NETWORK_GIVEN, .lacks_rule = *whole->rule};

@@ -1,9 +1,11 @@
 #include "analysis/results/earlier_release.h"
 
 #include "analysis/results/manifest.h"
+#include "analysis/results/run.h"
 #include "sim/base/system/path.h"
 #include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/migrate/rows.h"
 #include "sim/migrate/scenario.h"
 
 /* Without its manifest, a stored scenario shows only that it is older than today's format. */
@@ -31,4 +33,25 @@ struct pcs_release_name pcs_earlier_release(const char *folder)
     if (release == 0 && has_older_scenario(folder))
         return (struct pcs_release_name){PCS_RELEASES_WITHOUT_FORMAT};
     return (struct pcs_release_name){""};
+}
+
+int pcs_run_model_release(const struct pcs_run *run)
+{
+    return pcs_run_has_model_release(run)
+               ? pcs_release_model(run->release, run->summary.network_revision,
+                                   run->summary.metrics_revision)
+               : PCS_MODEL_RELEASE;
+}
+
+uint32_t pcs_run_first_limited_step(const struct pcs_run *run)
+{
+    return run->has_auto_limit && run->release < PCS_FIRST_EARLY_LIMIT_RELEASE &&
+                   run->summary.network_revision < PCS_FIRST_EARLY_LIMIT_RELEASE
+               ? PCS_LIMIT_WARMUP
+               : 0;
+}
+
+bool pcs_run_has_former_metrics(const struct pcs_run *run)
+{
+    return run->summary.metrics_revision < PCS_FIRST_METRICS_REVISION;
 }

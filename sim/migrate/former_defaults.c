@@ -1,53 +1,75 @@
 #include "sim/migrate/former_defaults.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
-/* A stored run keeps all former defaults. Format 1 and a sweep of release 1 keep only some. */
-enum keeper { STORED_RUN, FORMAT_1 };
+#include "sim/base/version/stored_format.h"
 
-static const struct {
-    const char *path;
-    const char *value; /* NULL where a rule for the key has changed instead */
-    enum keeper kept_by;
-} keys[PCS_FORMER_DEFAULTS] = {
-    {"costs.copy_in", "0.1ns", STORED_RUN},
-    {"costs.reduce", "0.15ns", STORED_RUN},
-    {"costs.copy_out", "0.1ns", STORED_RUN},
-    {"costs.scan", "0.5ns", STORED_RUN},
-    {"collective.result", "latest", STORED_RUN},
-    {"gradients.lead_in", "0", FORMAT_1},
-    /* Only an override from a blocking to a partial kind dropped it. */
-    {"collective.every", NULL, STORED_RUN},
-    {"train.decay", NULL, STORED_RUN},       /* It could stand without its period. */
-    {"train.eval_every", NULL, FORMAT_1},    /* It was an epoch, also with a target. */
-    {"workload.skip_times", NULL, FORMAT_1}, /* It was false. */
-    {"collective.group", NULL, FORMAT_1},    /* It ignored the nodes. */
-    {"collective.outer", NULL, FORMAT_1},    /* Its momentum was 0, also for diloco. */
-    {"copies", NULL, FORMAT_1},              /* Those of a trace were shifted. */
-    {PCS_FORMER_RIVALS, NULL, FORMAT_1},
-    {PCS_FORMER_MEANINGS, NULL, FORMAT_1},
+static const struct former_default {
+    enum pcs_former_default member;
+    const char *path, *value;
+    const char *written; /* what a file can state in its place, or NULL */
+    const char *kinds;   /* between blanks; NULL: all */
+} defaults[] = {
+    /* The costs ignored the ranks on a host, and the result mode ignored training. */
+    {PCS_FORMER_COPY_IN, "costs.copy_in", "", "0.1ns", nullptr},
+    {PCS_FORMER_REDUCE, "costs.reduce", "", "0.15ns", nullptr},
+    {PCS_FORMER_COPY_OUT, "costs.copy_out", "", "0.1ns", nullptr},
+    {PCS_FORMER_SCAN, "costs.scan", "", "0.5ns", nullptr},
+    {PCS_FORMER_RESULT, "collective.result", "", "latest", nullptr},
+    /* Either of these could stand without the other. */
+    {PCS_FORMER_DECAY, "train.decay", "1", nullptr, nullptr},
+    {PCS_FORMER_DECAY, "train.decay_every", "0", nullptr, nullptr},
+    {PCS_FORMER_LEAD_IN, "gradients.lead_in", "0", "0", nullptr},
+    /* The periods ignored a target loss, and the groups ignored the nodes. */
+    {PCS_FORMER_EVAL_EVERY, "train.eval_every", "", nullptr, nullptr},
+    {PCS_FORMER_EVAL_EVERY, "collective.sync_period", "", nullptr, nullptr},
+    {PCS_FORMER_GROUP, "collective.group", "", nullptr, nullptr},
+    {PCS_FORMER_SKIP_TIMES, "workload.skip_times", "false", nullptr, nullptr},
+    {PCS_FORMER_OUTER, PCS_KEY_OF_PLAIN_OUTER, "", nullptr, nullptr},
+    {PCS_FORMER_COPIES, PCS_KEY_OF_SHIFTED_COPIES, "", nullptr, nullptr},
+    {PCS_FORMER_MEANINGS, PCS_KEY_OF_UPDATES, "", nullptr, nullptr},
+    {PCS_FORMER_MEANINGS, PCS_KEY_OF_WIDE_NORMALS, "", nullptr, nullptr},
+    {PCS_FORMER_FORMAT_1, "collective.in_place", "false", nullptr, nullptr},
+    {PCS_FORMER_FORMAT_1, "collective.nudging", "none", nullptr, nullptr},
+    {PCS_FORMER_FORMAT_0, "barrier", "true", nullptr, nullptr},
+    {PCS_FORMER_FORMAT_0, "collective.schedule", "rabenseifner", nullptr, " dense-ovlp "},
+    {PCS_FORMER_FORMAT_0, "collective.schedule", "recursive-doubling", nullptr,
+     " mpi sync solo majority quorum "},
 };
 
-unsigned pcs_former_defaults_of_format_1(void)
+static int put(struct pcs_document *document, struct pcs_node *root, const char *path,
+               const char *text, struct pcs_error *error)
 {
-    unsigned set = 0;
+    struct pcs_node *value =
+        pcs_node_create(document, PCS_NODE_SCALAR, root->place, text, strlen(text));
 
-    for (int i = 0; i < PCS_FORMER_DEFAULTS; i++)
-        set |= keys[i].kept_by == FORMAT_1 ? 1U << i : 0;
-    return set;
+    value->plain = *text;
+    return pcs_node_put(document, root, path, value, false, error);
 }
 
-unsigned pcs_former_defaults_of_stored_sweep(bool is_of_release_1)
+void pcs_former_defaults_apply(unsigned set, struct pcs_document *document, struct pcs_node *root)
 {
-    return pcs_former_default_of("train.decay") |
-           (is_of_release_1 ? pcs_former_defaults_of_format_1() : 0);
+    const struct pcs_node *kind = pcs_node_at(root, "collective.kind");
+    struct pcs_error ignored;
+    char word[32];
+
+    snprintf(word, sizeof word, " %s ", kind ? kind->text : "");
+    for (const struct former_default *one = defaults; one < defaults + countof(defaults); one++) {
+        if (set & one->member && (!one->kinds || strstr(one->kinds, word)) &&
+            !pcs_node_at(root, one->path) &&
+            put(document, root, one->path, one->value, &ignored) == 0)
+            pcs_node_at(root, one->path)->is_of_format = true;
+    }
 }
 
-unsigned pcs_former_default_of(const char *path)
+int pcs_former_defaults_write(unsigned set, struct pcs_document *document, struct pcs_node *root,
+                              struct pcs_error *error)
 {
-    for (int i = 0; i < PCS_FORMER_DEFAULTS; i++) {
-        if (strcmp(keys[i].path, path) == 0)
-            return 1U << i;
+    for (const struct former_default *one = defaults; one < defaults + countof(defaults); one++) {
+        if (set & one->member && one->written &&
+            put(document, root, one->path, one->written, error) < 0)
+            return -1;
     }
     return 0;
 }
@@ -57,22 +79,4 @@ const char *pcs_former_rival(const char *path)
     if (strcmp(path, "collective.layers") == 0)
         return "collective.bucket_bytes";
     return strcmp(path, "collective.bucket_bytes") == 0 ? "collective.layers" : nullptr;
-}
-
-bool pcs_was_any_positive_number(const char *path)
-{
-    return strcmp(path, "gradients.freedom") == 0;
-}
-
-int pcs_former_defaults_state(unsigned set, struct pcs_document *document, struct pcs_node *root,
-                              struct pcs_error *error)
-{
-    for (int i = 0; i < PCS_FORMER_DEFAULTS; i++) {
-        if (!(set & 1U << i) || !keys[i].value)
-            continue;
-        const struct pcs_node *value = pcs_document_parse(document, "", keys[i].value, error);
-        if (!value || pcs_node_put(document, root, keys[i].path, value, false, error) < 0)
-            return -1;
-    }
-    return 0;
 }

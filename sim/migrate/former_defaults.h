@@ -1,45 +1,49 @@
 /*
- * The defaults that release 2.0.0 corrected in format 2 too. A stored run that is repeated with
- * overrides keeps those that it ran with, and the runs of an older sweep are found by them.
+ * The defaults and rules that earlier formats and releases had. A scenario keeps a set of them, and
+ * the migration states them in its tree.
  */
 #ifndef PCS_MIGRATE_FORMER_DEFAULTS_H
 #define PCS_MIGRATE_FORMER_DEFAULTS_H
 
 #include "sim/base/yaml/yaml.h"
 
-/** A set has one bit for each of so many keys. */
-#define PCS_FORMER_DEFAULTS 15
-#define PCS_ALL_FORMER_DEFAULTS ((1U << PCS_FORMER_DEFAULTS) - 1)
+enum pcs_former_default : unsigned {
+    /* Release 2.0.0 corrected these in all formats. Only a stored run keeps them. */
+    PCS_FORMER_COPY_IN = 1U << 0,
+    PCS_FORMER_REDUCE = 1U << 1,
+    PCS_FORMER_COPY_OUT = 1U << 2,
+    PCS_FORMER_SCAN = 1U << 3,
+    PCS_FORMER_RESULT = 1U << 4,
+    PCS_FORMER_DECAY = 1U << 5,
+    /* It corrected these in format 2. */
+    PCS_FORMER_LEAD_IN = 1U << 6,
+    PCS_FORMER_EVAL_EVERY = 1U << 7,
+    PCS_FORMER_SKIP_TIMES = 1U << 8,
+    PCS_FORMER_GROUP = 1U << 9,
+    PCS_FORMER_OUTER = 1U << 10,
+    PCS_FORMER_COPIES = 1U << 11,
+    PCS_FORMER_MEANINGS = 1U << 12,
+    /* These follow from a stated format. */
+    PCS_FORMER_FORMAT_1 = 1U << 13,
+    PCS_FORMER_FORMAT_0 = 1U << 14,
+    /** The keys `candidates` and `trigger` are accepted, as in all stored files. */
+    PCS_FORMER_QUORUM = 1U << 15,
 
-/** Stands for what only `format: 1` can state: the steps of a parameter server are updates, and a
- *  normal distribution may have any sd. */
-#define PCS_FORMER_MEANINGS "format"
-/** A sweep's override of `layers` or `bucket_bytes` removes the other, unless both are stated. */
-#define PCS_FORMER_RIVALS "collective.layers"
+    PCS_FORMER_OF_STORED_RUN = PCS_FORMER_FORMAT_1 - 1,
+    PCS_FORMER_OF_RELEASE_1 = PCS_FORMER_FORMAT_1 - PCS_FORMER_LEAD_IN,
+    PCS_FORMER_OF_STORED_SWEEP = PCS_FORMER_DECAY | PCS_FORMER_QUORUM,
+};
 
-/** @return the set with only the key @p path, or 0 if its default has not been corrected */
-unsigned pcs_former_default_of(const char *path);
+/** State a @p set in a tree whose sections are mappings, wherever it lacks a key. The new nodes
+ * have `is_of_format`. An empty one stands for a default that ignores the other keys. */
+void pcs_former_defaults_apply(unsigned set, struct pcs_document *document, struct pcs_node *root);
 
-static inline bool pcs_has_former_default(unsigned set, const char *path)
-{
-    return set && (set & pcs_former_default_of(path));
-}
-
-/** @return the set that the formats 0 and 1 keep */
-unsigned pcs_former_defaults_of_format_1(void);
-
-/** @param is_of_release_1  a release before 2.0.0 stored it, so its keys had other meanings
- *  @return the set that a stored sweep keeps */
-unsigned pcs_former_defaults_of_stored_sweep(bool is_of_release_1);
-
-/** @return the other key of PCS_FORMER_RIVALS, or NULL */
-const char *pcs_former_rival(const char *path);
-
-/** @return whether the key @p path has got its minimum since release 2.0.0 */
-bool pcs_was_any_positive_number(const char *path);
-
-/** State the former values of a set of keys in a scenario. @return 0, or -1 with @p error */
-int pcs_former_defaults_state(unsigned set, struct pcs_document *document, struct pcs_node *root,
+/** State those that a user can write. @return 0, or -1 with @p error */
+int pcs_former_defaults_write(unsigned set, struct pcs_document *document, struct pcs_node *root,
                               struct pcs_error *error);
+
+/** In a sweep of release 1, an override of `layers` or `bucket_bytes` removes the other key.
+ *  @return that key, or NULL */
+const char *pcs_former_rival(const char *path);
 
 #endif

@@ -8,9 +8,9 @@
 #include "platforms/simgrid/simgrid_options.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/smpi_line.h"
+#include "sim/base/version/releases.h"
 #include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
-#include "sim/migrate/releases.h"
 
 constexpr int FIRST_WITH_OPTIONS_KEY = 10300;
 

@@ -2,20 +2,33 @@
 
 #include <string.h>
 
-const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path)
-{
-    const char *drawn = pcs_yaml_text(keys, "collective.drawn", NULL);
-    const char *arrivals = pcs_yaml_text(keys, "collective.arrivals", NULL);
-    const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
-    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
+#include "sim/base/version/releases.h"
 
-    if (strcmp(path, "collective.drawn") == 0)
-        return candidates;
-    if (strcmp(path, "collective.candidates") == 0)
-        return drawn;
-    if (strcmp(path, "collective.arrivals") == 0 && trigger)
-        return strcmp(trigger, "last") == 0 ? candidates : "1";
-    if (strcmp(path, "collective.trigger") == 0 && drawn && arrivals)
-        return strcmp(arrivals, "1") == 0 ? "first" : strcmp(arrivals, drawn) == 0 ? "last" : NULL;
-    return NULL;
+/* From here on, the column network_revision holds the model. */
+#define FIRST_STATED_MODEL 20000
+/* The releases from this one to 1.7.5 give equal results. Each earlier one has its own. */
+#define LAST_UNSTATED_MODEL 10701
+
+int pcs_release_model(int release, int64_t network_revision, int64_t metrics_revision)
+{
+    if (network_revision >= FIRST_STATED_MODEL)
+        return network_revision < INT32_MAX ? (int)network_revision : INT32_MAX;
+    if (release >= PCS_ROUGH_RELEASES && release < FIRST_STATED_MODEL)
+        return release < LAST_UNSTATED_MODEL ? release : LAST_UNSTATED_MODEL;
+    if (network_revision < 0)
+        return PCS_RELEASE_UP_TO_1_2;
+    return metrics_revision < 0 ? PCS_RELEASE_1_3 : PCS_SOME_RELEASE_1;
+}
+
+void pcs_migrate_quorum_keys(struct pcs_yaml_keys *keys)
+{
+    const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
+    const bool is_last = strcmp(pcs_yaml_text(keys, "collective.trigger", ""), "last") == 0;
+
+    if (!candidates)
+        return;
+    pcs_yaml_keys_set(keys, "collective.drawn", candidates);
+    pcs_yaml_keys_set(keys, "collective.arrivals", is_last ? candidates : "1");
+    pcs_yaml_keys_remove(keys, "collective.candidates");
+    pcs_yaml_keys_remove(keys, "collective.trigger");
 }

@@ -25,18 +25,22 @@ static inline void pcs_migrate_cell(char *cell)
 
 /** Rows before release 1.4.0 lack `metrics_revision`. Their time to a target is that at which the
  * run stopped, and their throughput and caveats follow other rules. */
-static inline bool pcs_has_former_metrics(int64_t metrics_revision)
-{
-    return metrics_revision < 1;
-}
+#define PCS_FIRST_METRICS_REVISION 1
 
 /** Earlier releases than this one searched for an automatic compute limit in so many first steps
  *  of the run itself. These dropped nothing, and the column compute_dropped leaves them out. */
 #define PCS_FIRST_EARLY_LIMIT_RELEASE 20100
 #define PCS_LIMIT_WARMUP 50
 
+/**
+ * @param release  that stored the run, or 0
+ * @param network_revision, metrics_revision  these cells of its summary; negative if it lacks them
+ * @return a number that is equal for runs whose figures can be compared
+ */
+int pcs_release_model(int release, int64_t network_revision, int64_t metrics_revision);
+
 /** Release 0.1.0 spelled a quorum as `candidates` and `trigger` instead of `drawn` and `arrivals`.
- *  @return the value of one of these keys in a run that has the other spelling, or NULL */
-const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path);
+ */
+void pcs_migrate_quorum_keys(struct pcs_yaml_keys *keys);
 
 #endif

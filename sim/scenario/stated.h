@@ -8,13 +8,17 @@
 #include "sim/scenario/load.h"
 
 /**
- * Set `stated_keys` and, unless the defaults were written out, `stated` of a loaded scenario.
+ * Set `stated` of a loaded scenario, and warn if written-out defaults may defeat an override.
  *
  * @param given   its tree before it was loaded
  * @param loaded  the tree afterwards, which lacks the keys that were left out
  */
 void pcs_stated_record(struct pcs_scenario *scenario, const struct pcs_node *given,
-                       const struct pcs_node *loaded, enum pcs_tree_origin origin);
+                       const struct pcs_node *loaded, const struct pcs_load_context *context);
+
+/** Say so if the refused key is a written-out default that has not followed an override. */
+void pcs_stated_explain_refusal(const struct pcs_node *given,
+                                const struct pcs_load_context *context, struct pcs_error *error);
 
 /** @return whether the user chose the value of the key @p path */
 bool pcs_scenario_states(const struct pcs_scenario *scenario, const char *path);

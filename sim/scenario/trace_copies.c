@@ -5,7 +5,7 @@
 
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/migrate/former_defaults.h"
+#include "sim/base/version/stored_format.h"
 #include "sim/scenario/load.h"
 #include "workloads/copies.h"
 #include "workloads/distribution.h"
@@ -86,7 +86,7 @@ static const struct pcs_delay_spec *find_undecided(const struct pcs_delay_spec *
 static int choose(const struct pcs_scenario *s, const struct pcs_node *root, const char *path,
                   struct pcs_delay_spec *spec, struct pcs_error *error)
 {
-    const bool was_shifted = pcs_has_former_default(s->former_defaults, "copies");
+    const bool was_shifted = pcs_node_at(root, PCS_KEY_OF_SHIFTED_COPIES);
     const int ranks = s->ranks * pcs_drawn_gpus(s);
     const struct pcs_platform_spec platform =
         pcs_drawn_gpus(s) > 1 ? s->platform : pcs_replica_platform(s);

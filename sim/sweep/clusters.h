@@ -9,8 +9,11 @@
 
 /** @param text  from pcs_scenario_text()
  *  @return the number of a scenario's setting in plan->clusters */
-int pcs_plan_add_cluster(struct pcs_plan *plan, const struct pcs_scenario *scenario,
-                         const char *text);
+int pcs_plan_add_cluster(struct pcs_plan *plan, const char *text, bool has_fixed_delays,
+                         bool has_seed_files);
+
+/** @return the length of such a text without the keys that follow its scenario */
+size_t pcs_cluster_scenario_length(const char *text);
 
 /** Print the text of the file, as a pcs_print_function. */
 int pcs_plan_print_clusters(const void *plan, FILE *out);

@@ -4,19 +4,15 @@
 #include <sys/param.h>
 
 #include "sim/base/text/allocate.h"
+#include "sim/base/version/releases.h"
 #include "sim/base/version/version.h"
-#include "sim/migrate/releases.h"
-#include "sim/migrate/rows.h"
 #include "sim/run/store/stored_run.h"
 #include "sim/sweep/policy_runs.h"
 
-static bool has_machine(const struct pcs_plan *plan, const struct pcs_planned_run *run,
-                        const struct pcs_stored_run *stored)
+static bool has_machine(const struct pcs_planned_run *run, const struct pcs_stored_run *stored)
 {
-    if (!stored->machine)
-        return run->is_default_machine;
-    return (stored->format == PCS_FORMAT_OF_SMPI && !plan->is_machine_forced) ||
-           strcmp(stored->machine, pcs_simulator_name(run->machine)) == 0;
+    return stored->machine ? pcs_simulator_find(stored->machine) == run->machine
+                           : run->is_default_machine;
 }
 
 static bool is_worse(const struct pcs_run_state *a, const struct pcs_run_state *b)
@@ -28,12 +24,11 @@ static bool is_worse(const struct pcs_run_state *a, const struct pcs_run_state *
     return a->is_stale != b->is_stale ? a->is_stale : a->release < b->release;
 }
 
-static void offer(const struct pcs_plan *plan, struct pcs_planned_run *run,
-                  const struct pcs_stored_run *stored, bool is_alias)
+static void offer(struct pcs_planned_run *run, const struct pcs_stored_run *stored, bool is_alias)
 {
     struct pcs_run_state *state = &run->stored;
 
-    if (!has_machine(plan, run, stored))
+    if (!has_machine(run, stored))
         return;
     if (stored->folder)
         snprintf(state->folder, sizeof state->folder, "%s", stored->folder);
@@ -78,7 +73,7 @@ static void take(void *context, const struct pcs_stored_run *stored)
         pcs_stored_run_number(stored->text, "network_revision") == PCS_MODEL_RELEASE;
     plan->has_own_model |= is_own;
     if (run) {
-        offer(plan, run, stored, false);
+        offer(run, stored, false);
         return;
     }
     const struct pcs_alias *alias =
@@ -86,7 +81,7 @@ static void take(void *context, const struct pcs_stored_run *stored)
     if (!alias && stored->exit_code == 0 && !is_own)
         plan->other_release = MAX(plan->other_release, pcs_release_of(stored->program));
     for (size_t i = 0; alias && i < alias->runs_n; i++)
-        offer(plan, alias->runs[i], stored, true);
+        offer(alias->runs[i], stored, true);
 }
 
 /* A result outranks a failure. Result folders are read last, so they outrank rows. */
@@ -97,8 +92,7 @@ static void adopt(struct pcs_plan *plan, struct pcs_planned_run *run,
     const bool is_same = strcmp(own->other_data, other->other_data) == 0 ||
                          (*own->other_id && strcmp(own->other_id, other->other_id) == 0);
 
-    if (!is_same || !has_machine(plan, run, stored) ||
-        (stored->exit_code && run->has_adopted_result))
+    if (!is_same || !has_machine(run, stored) || (stored->exit_code && run->has_adopted_result))
         return;
     run->has_adopted_result = stored->exit_code == 0;
     memcpy(run->policy.digest, other->digest, sizeof other->digest);
@@ -179,10 +173,7 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
                    "the %sdata files of %zu stored runs have changed, so these runs "
                    "count as missing",
                    plan->has_policy && plan->sweep->policy_file ? "policy or the " : "", changed);
-    if (plan->sweep->former_ids)
-        pcs_notify(notices, "collecting the runs of an earlier release, whose results can differ "
-                            "from today's; without --collect, the sweep repeats them");
-    else if (stale)
+    if (stale)
         pcs_notify(notices,
                    "keeping %zu run%s of another version or build of pcollsim; "
                    "--redo-stale repeats them",

@@ -76,7 +76,7 @@ struct pcs_plan {
     struct pcs_alias *aliases;
     struct pcs_dictionary alias_ids; /**< numbered like the aliases */
     struct pcs_dictionary clusters;  /**< the distinct texts of clusters.h */
-    struct pcs_dictionary labels;    /**< of the policies */
+    struct pcs_dictionary labels;    /**< of the policies; in a stored plan, all its texts */
     struct pcs_launcher_options launcher;
     struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
     struct pcs_sweep_audit audit;   /**< owns the values that differ from those in the file */

@@ -8,10 +8,9 @@
 #include "sim/base/version/result_names.h"
 #include "sim/sweep/plan.h"
 
-/** @param is_collected  only the finished runs of the file @p path are asked for
- *  @param is_unedited   is set to whether that file is as a sweep has stored it
- *  @return the former defaults that it keeps if a sweep has stored it. Blocks. */
-unsigned pcs_stored_sweep_former_defaults(const char *path, bool is_collected, bool *is_unedited);
+/** @param is_unedited  is set to whether the file @p path is as a sweep has stored it
+ *  @return whose rules it follows. Blocks. */
+enum pcs_sweep_author pcs_stored_sweep_author(const char *path, bool *is_unedited);
 
 /** @return whether the folder has another sweep.yaml than the planned sweep would store. Blocks. */
 bool pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder);

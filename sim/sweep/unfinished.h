@@ -12,6 +12,7 @@
 #include "sim/run/results/simulator.h"
 
 struct pcs_plan;
+struct pcs_sweep;
 
 /** If an unfinished sweep in the folder has results that the plan lacks, keep their table. */
 enum pcs_status pcs_sweep_keep_unfinished(const struct pcs_plan *plan, const char *folder,
@@ -31,17 +32,21 @@ bool pcs_sweep_is_unfinished(const char *folder);
  *  @return whether the folder lists the runs of such a sweep */
 bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machine);
 
-enum pcs_unfinished {
-    PCS_UNFINISHED_FAILED = -1, /**< the error is filled */
-    PCS_UNFINISHED_NONE,        /**< nothing is newer than results.csv, if there is one */
-    PCS_UNFINISHED_WITH_KEYS,
-    PCS_UNFINISHED_WITHOUT_KEYS /**< the folder has only rows */
-};
+/**
+ * Read the plan of the unfinished sweep, or else pcs_stored_plan_read(). Blocks.
+ *
+ * @param text  gets the list of the unfinished sweep, which the plan borrows, to free(); or NULL
+ */
+enum pcs_status pcs_sweep_read_stored(const char *folder, const struct pcs_sweep *sweep,
+                                      struct pcs_plan *plan, char **text, struct pcs_error *error);
 
-/** Print the finished runs of an unfinished sweep in the form of results.csv. A notice gives their
- *  number. It is an error if it has neither runs nor an earlier table. */
-enum pcs_unfinished pcs_sweep_print_unfinished(const char *folder, FILE *out,
-                                               const struct pcs_notices *notices,
-                                               struct pcs_error *error);
+/**
+ * Print the finished runs of an unfinished sweep in the form of results.csv. A notice gives their
+ * number. It is an error if it has neither runs nor an earlier table.
+ *
+ * @return 1; 0 if nothing is newer than results.csv, if there is one; or -1 with @p error
+ */
+int pcs_sweep_print_unfinished(const char *folder, FILE *out, const struct pcs_notices *notices,
+                               struct pcs_error *error);
 
 #endif

@@ -53,7 +53,7 @@ says out '^fresh_mean'
 small_scenario
 call 0 run small.yaml --set ranks=7 --set collective.kind=quorum --set collective.drawn=3 \
     --set collective.arrivals=2 -o middle
-call 0 report middle --by candidates --detail --format csv
+call 0 report middle --by drawn --detail --format csv
 metric arrived_expected 4
 metric 'arrived_expected[arrived=4]' 0.257142857142857 # 3 * 3 / 35
 

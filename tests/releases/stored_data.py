@@ -48,8 +48,11 @@ COMMANDS = {
     "1.3.0/sweep-finished": ["1.3.0/sweeps/policy.yaml", "--policy=1.3.0/policies/served.py"],
     "1.4.0/sweep-launched": ["1.4.0/sweeps/launched.yaml", "--machine=smpi"],
 }
-# Its ids include the former path of a data file, and its rows have no other identity.
-UNIDENTIFIED = "1.2.0/sweep-of-1.1.0"
+# These releases stored the scenario of a run only in its result folder.
+WITHOUT_SCENARIOS = ("1.0.0", "1.1.0", "1.2.0", "1.3.0")
+# The stored scenarios spell the varied values of these sweeps as sections or absolute paths.
+RESPELLED = ("1.6.0/quoted-cells/finished", "1.6.0/traces-finished", "1.7.5/sweep-defaults",
+             "1.7.5/sweep-rivals", "2.0.0/sweep-of-1.7.5")
 # These files are no sweep of their own. They complete 0.1.0/sweep-half.
 ADDED = "1.7.5/added-to-0.1.0"
 
@@ -231,50 +234,59 @@ class Sweeps(Case):
                 [release] = set(finished_runs(sweep).values())
                 self.assertIn(f"from release {release},", one_line(self.errors))
 
+    def collect(self, sweep, folder):
+        done = subprocess.run([PCOLLSIM, "sweep", *operands(sweep, folder), "--collect"],
+                              text=True, capture_output=True)
+        self.assertIn("collecting the runs of an earlier release", done.stderr)
+        self.assertEqual(done.returncode, int("half" in sweep), done.stderr)
+        return read(f"{folder}/results.csv")
+
+    def assert_same_figures(self, collected, rows):
+        columns = ["seed", *list(rows[0])[list(rows[0]).index("run_id"):]]
+        columns = [column for column in columns if column in collected[0]]
+        self.assertLessEqual({*USUAL_FIGURES, *SETTINGS[:2]}, set(columns))
+        self.assertCountEqual(cells(collected, columns), cells(rows, columns))
+
+    def test_collecting_keeps_a_finished_table(self):
+        for sweep in (sweep for sweep in self.sweeps if "half" not in sweep):
+            with self.subTest(sweep):
+                folder = self.copy(sweep)
+                self.collect(sweep, folder)
+                self.assertLessEqual(contents(sweep).items(), contents(folder).items())
+
     def test_collecting_gives_the_stored_table(self):
-        for sweep in sorted(set(self.sweeps) - {UNIDENTIFIED}):
+        for sweep in self.sweeps:
             with self.subTest(sweep):
                 folder, rows = self.copy(sweep), stored_rows(sweep)
                 Path(folder, "results.csv").unlink(missing_ok=True)
-                done = subprocess.run([PCOLLSIM, "sweep", *operands(sweep, folder), "--collect"],
-                                      text=True, capture_output=True)
-                self.assertEqual(done.returncode, int("half" in sweep), done.stderr)
-                self.assertIn("collecting the runs of an earlier release", done.stderr)
-                self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]),
-                                 cells(rows, rows[0]))
+                collected = self.collect(sweep, folder)
+                self.assert_same_figures(collected, rows)
+                self.assert_reports(folder, rows)
+                if "run" in collected[0]:
+                    self.assertTrue(sweep.startswith(WITHOUT_SCENARIOS))
+                elif sweep not in RESPELLED:
+                    self.assertEqual(cells(collected, rows[0]), cells(rows, rows[0]))
+                keys = list(collected[0])[:list(collected[0]).index("run_id")]
+                self.assertEqual(len({str(row) for row in cells(collected, keys)}), len(rows))
 
     def test_collecting_finds_the_runs_of_two_releases_in_one_folder(self):
         folder = self.copy("0.1.0/sweep-half")
         shutil.copytree(ADDED, folder, dirs_exist_ok=True,
                         ignore=shutil.ignore_patterns("results.csv"))
         self.pcollsim("sweep", folder, "--collect")
-        rows = read(f"{ADDED}/results.csv")
-        self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]), cells(rows, rows[0]))
-
-    def test_runs_that_cannot_be_identified_keep_their_table(self):
-        folder = self.copy(UNIDENTIFIED)
-        done = subprocess.run([PCOLLSIM, "sweep", *operands(UNIDENTIFIED, folder), "--collect"],
-                              text=True, capture_output=True)
-        self.assertEqual(done.returncode, 1, done.stderr)
-        self.assertIn("2 runs are missing", done.stderr)
-        self.assertLessEqual(contents(UNIDENTIFIED).items(), contents(folder).items())
+        self.assert_same_figures(read(f"{folder}/results.csv"), read(f"{ADDED}/results.csv"))
 
     def test_an_old_id_gives_its_scenario(self):
-        """An id is the start of the scenario's SHA-256, in the spelling of its release."""
-        for sweep in sorted(set(self.sweeps) - {UNIDENTIFIED}):
+        """An id is the start of the SHA-256 of the scenario, as its release has written it."""
+        for sweep in self.sweeps:
             with self.subTest(sweep):
-                row = stored_rows(sweep)[-1]
-                text = self.pcollsim("sweep", *operands(sweep, sweep), "--scenario", row["run_id"])
-                keys = keys_of(text)
-                self.assertEqual((keys["format"], keys["collective.kind"], keys["seed"]),
-                                 ("1" if "meanings" in sweep else "2", row["kind"], row["seed"]))
-                self.assertIn("collective.in_place", keys)
-                if sweep.startswith("2.0.0/"):
-                    text = text.replace(f"release {CURRENT}", "release 2.0.0")
+                run_id = stored_rows(sweep)[-1]["run_id"]
+                command = "sweep", *operands(sweep, sweep), "--scenario", run_id
+                if sweep.startswith(WITHOUT_SCENARIOS) and not Path(sweep, "runs", run_id).exists():
+                    self.assertIn("has not stored the scenario", self.refused(*command))
                 else:
-                    text = re.sub(r"(?m)^(format: .*|  in_place: false|  lead_in: 0)\n", "", text)
-                if "file: " not in text:  # The files have moved since.
-                    self.assertEqual(hashlib.sha256(text.encode()).hexdigest()[:16], row["run_id"])
+                    text = self.pcollsim(*command)
+                    self.assertEqual(hashlib.sha256(text.encode()).hexdigest()[:16], run_id)
 
     def resume(self, sweep, folder):
         """Returns the new rows, which must have the settings of the old ones."""
@@ -321,8 +333,7 @@ class Sweeps(Case):
                 if Path(sweep, "runs").exists():  # Release 0.1.0 stored folders instead of rows.
                     for row in stored_rows(sweep):
                         self.assert_reports(f"{folder}/runs/{row['run_id']}", [row])
-                else:
-                    self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
+                self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
 
 
 class CurrentModel(Case):

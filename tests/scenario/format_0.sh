@@ -29,12 +29,18 @@ says result/scenario.yaml 'schedule: rabenseifner'
 run 2 defaults.yaml format=7
 says err 'newer release'
 
-# ---- candidates and trigger, which imply no format ----
+# ---- candidates and trigger, which only format 0 has ----
+for format in '' format=1 format=2; do
+    run 2 quorum.yaml $format
+    says err '^quorum\.yaml:5:[0-9]+: collective\.candidates is a key of format 0; expected .*drawn'
+done
+run 2 defaults.yaml collective.trigger=first
+says err 'collective\.trigger is a key of format 0'
+echo 'format: 0' >> quorum.yaml
 run 0 quorum.yaml collective.candidates=3
 is_empty err
 says result/scenario.yaml 'arrivals: 3$'
-says result/scenario.yaml '^barrier: false'
-run 0 quorum.yaml collective.arrivals=1 format=0
+run 0 quorum.yaml collective.arrivals=1
 says result/scenario.yaml 'arrivals: 1$'
 says result/scenario.yaml '^barrier: true'
 run 0 quorum.yaml collective.kind=sync

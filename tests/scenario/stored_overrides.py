@@ -56,7 +56,7 @@ CASES = [
 # Without a record, nothing tells these from a stated schedule and a stated quorum.
 OF_FORMAT_0 = [
     ({"format": 0}, "collective.kind=dense-ovlp"),
-    ({"format": None, **collective("quorum", "candidates: 2, trigger: last")},
+    ({"format": 0, **collective("quorum", "candidates: 2, trigger: last")},
      "collective.candidates=4"),
 ]
 
@@ -125,7 +125,7 @@ class StoredOverrides(Case):
         self.run_id("old/scenario.yaml", "seed=2", out="again")
         self.assertNotIn(WARNING, self.errors)
         self.listed("again/scenario.yaml")
-        self.assertEqual(self.errors.count("collective.late (accumulate, not drop)"), 1)
+        self.assertEqual(self.errors.count(WARNING), 1)
 
     def test_a_sweep_keeps_the_format_of_a_stored_scenario(self):
         self.store({"format": 0})
@@ -137,7 +137,7 @@ class StoredOverrides(Case):
         edit("new/scenario.yaml", "2e-07", "3e-07")
         for file, call in ("new/scenario.yaml", "3e-07"), ("copy.yaml", "2e-07"):
             self.run_id(file, "costs.preset=ideal")
-            self.assertIn("costs.copy_in (1e-10s, not 0s)", self.errors)
+            self.assertIn(WARNING, self.errors)
             self.assertIn(f"call: {call}", Path("out/scenario.yaml").read_text())
 
     def test_a_changed_preset_or_a_damaged_record_does_no_harm(self):
@@ -186,14 +186,10 @@ class StoredOverrides(Case):
             self.assertIsNone(self.run_id(f"{folder}/scenario.yaml", "steps=0"))
             self.assertNotIn(WARNING, self.errors)
 
-    def test_an_override_that_needs_a_written_out_default_still_works(self):
+    def test_an_override_is_refused_as_it_is_for_the_original(self):
         self.store({})
-        self.assertIsNone(self.run_id("job.yaml", "workload.delay.value=1ms"))
-        right = self.run_id("job.yaml", "workload.delay=1ms")
-        self.assertEqual(self.run_id("new/scenario.yaml", "workload.delay.value=1ms"), right)
-        Path("s.yaml").write_text(
-            "format: 1\nscenario: new/scenario.yaml\nvary: {workload.delay.value: [1ms, 2ms]}\n")
-        self.assertIn(right, self.pcollsim("sweep", "s.yaml", "--list"))
+        for file in "job.yaml", "new/scenario.yaml":
+            self.assertIsNone(self.run_id(file, "workload.delay.value=1ms"))
 
     @costly
     def test_every_writer_of_a_result_folder_keeps_the_record(self):
@@ -214,8 +210,8 @@ class StoredOverrides(Case):
                  .replace(file, "FILE")
                  for file in ("job.yaml", "new/scenario.yaml", "old/scenario.yaml")]
         self.assertEqual(texts[0], texts[1])
-        self.assertIn("costs.preset (default, not gpu)", texts[2] + one_line(self.errors))
-        plain = self.pcollsim("compare", "old/scenario.yaml", *options)
+        self.assertIn(WARNING, texts[2] + one_line(self.errors))
+        plain = self.pcollsim("compare", "new/scenario.yaml", *options)
         self.assertNotIn(WARNING, one_line(plain + self.errors))
 
     @costly

@@ -60,6 +60,23 @@ USES = {
                 "sim/tools/validate"],
 }
 
+# Only these files know that earlier releases stored something else. Each reads a stored file.
+READERS_OF_STORED_FILES = {
+    "analysis/results/earlier_release.c": "summary.csv",
+    "analysis/results/manifest.c": "manifest.yaml",
+    "analysis/results/run_folder.c": "scenario.yaml",
+    "analysis/results/saved_cells.c": "results.csv",
+    "sim/run/store/stored_rows.c": "rows-I-of-N",
+    "sim/scenario/base.c": "scenario.yaml",
+    "sim/scenario/load.c": "scenario.yaml",
+    "sim/scenario/setting.c": "the overrides of sweep.yaml",
+    "sim/scenario/stated.c": "the record in manifest.yaml",
+    "sim/scenario/sweep_file/standalone.c": "scenario.yaml, which it copies to sweep.yaml",
+    "sim/scenario/sweep_file/sweep_scenario.c": "sweep.yaml",
+    "sim/sweep/results.c": "results.csv",
+    "sim/sweep/unfinished.c": "sweep-pending",
+}
+
 
 def part_of(path):
     return next((str(parent) for parent in Path(path).parents if str(parent) in USES), None)
@@ -83,6 +100,15 @@ def forbidden_includes(includes):
     for source, header in includes:
         if part_of(header) not in allowed.get(part_of(source), ()):
             yield f"{source}: {part_of(source)} must not include {header}"
+
+
+def misplaced_migrations(includes):
+    users = {source for source, header in includes
+             if part_of(header) == "sim/migrate" != part_of(source)}
+    for source in sorted(users - READERS_OF_STORED_FILES.keys()):
+        yield f"{source} reads no stored file, so it must not include sim/migrate"
+    for source in sorted(READERS_OF_STORED_FILES.keys() - users):
+        yield f"{source} no longer includes sim/migrate; remove it from the list"
 
 
 def directories_of(path):
@@ -111,4 +137,5 @@ assert not any(sibling_cycles(CHAIN))
 assert any(sibling_cycles([*CHAIN, ("sim/cli/c/x.c", "sim/cli/a/x.h")]))
 
 INCLUDES = list(read_includes())
-sys.exit("\n".join([*forbidden_includes(INCLUDES), *sibling_cycles(INCLUDES)]) or 0)
+sys.exit("\n".join([*forbidden_includes(INCLUDES), *misplaced_migrations(INCLUDES),
+                    *sibling_cycles(INCLUDES)]) or 0)

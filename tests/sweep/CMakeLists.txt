@@ -27,7 +27,6 @@ pcs_add_script_test(knee.sh PARTS sweep TIMEOUT 300)
 pcs_add_script_test(sweep_hosts.sh PARTS sweep CLUSTER TIMEOUT 300)
 pcs_add_script_test(sweep_slurm.sh PARTS sweep CLUSTER TIMEOUT 600)
 
-pcs_add_script_test(auto_schedule.sh PARTS store sweep SANITIZED TIMEOUT 300)
 pcs_add_script_test(changed_data.sh PARTS store sweep SANITIZED TIMEOUT 300)
 pcs_add_script_test(engines.sh PARTS store sweep SANITIZED TIMEOUT 300)
 pcs_add_script_test(old_sweeps.sh PARTS store report sweep SANITIZED TIMEOUT 300)

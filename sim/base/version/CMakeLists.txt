@@ -7,7 +7,7 @@ add_custom_target(pcs_commit
     -D "GIT=$<$<BOOL:${PCS_GIT}>:${PCS_GIT}>" -P "${PROJECT_SOURCE_DIR}/cmake/GitVersion.cmake"
   BYPRODUCTS "${header}" COMMENT "" VERBATIM)
 
-pcs_add_library(pcs_version installed.c result_names.c stored_format.c version.c)
+pcs_add_library(pcs_version installed.c releases.c result_names.c stored_format.c version.c)
 target_link_libraries(pcs_version PUBLIC pcs_text PRIVATE PkgConfig::MD)
 target_include_directories(pcs_version PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/include")
 target_compile_definitions(pcs_version PRIVATE

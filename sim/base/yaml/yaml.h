@@ -20,6 +20,7 @@ struct pcs_node {
     bool plain;                      /**< scalar without quotes: only these can be null */
     bool is_folded;                  /**< a plain scalar that was joined from several lines */
     bool is_override;                /**< pcs_node_put() was told so */
+    bool is_of_format;               /**< a migration has stated it as a default; not copied */
     const struct pcs_node *replaced; /**< what the file had in place of this override; or NULL */
     struct pcs_node *key;            /**< scalar; in a mapping only */
     struct pcs_node *children;       /**< of a mapping or list, in the order of the text */

@@ -6,7 +6,6 @@
 #include <string.h>
 #include <sys/param.h>
 
-#include "sim/migrate/former_defaults.h"
 #include "sim/pcoll/group/neighbours.h"
 
 /* The size of a level that is written as "all", until the scenario is completed. */
@@ -89,7 +88,7 @@ static int find_node_ranks(const struct pcs_scenario *s)
     if (!pcs_kind_rotates_groups(c->kind))
         return pcs_kind_has_neighbours(c->kind) && s->ranks % node == 0 ? node : 1;
     if (c->group == 0)
-        return pcs_has_former_default(s->former_defaults, "collective.group") ? 1 : node;
+        return pcs_is_default(s, "collective.group") ? node : 1;
     return c->group > node && c->group % node == 0 && s->ranks % node == 0 ? node : 1;
 }
 

@@ -3,15 +3,13 @@
 #include <limits.h>
 #include <math.h>
 
-#include "sim/migrate/former_defaults.h"
 #include "sim/scenario/keys/key_rule.h"
 
 #define RELEASE_BYTES 8
 
 bool pcs_counts_updates(const struct pcs_scenario *s)
 {
-    return pcs_kind_has_servers(s->collective.kind) &&
-           pcs_has_former_default(s->former_defaults, PCS_FORMER_MEANINGS);
+    return pcs_kind_has_servers(s->collective.kind) && s->counts_updates;
 }
 
 static uint64_t updates_for(const struct pcs_scenario *s, uint64_t n)

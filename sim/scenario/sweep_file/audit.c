@@ -84,14 +84,14 @@ static void take_refusal(struct pcs_sweep_audit *audit, const struct pcs_loss *l
                          struct pcs_audited_value *value)
 {
     struct pcs_audited_axis *axis = &audit->axes[loss->axis];
-    const bool blames_choice = loss->reason == PCS_MISFIT_CONDITION && loss->loser;
+    const bool blames_choice = loss->reason == PCS_UNUSED_CONDITION && loss->loser;
     const char *message = keep_text(audit, loss->message);
 
     if (!axis->refusal || (axis->blames_choice && !blames_choice)) {
         axis->refusal = message;
         axis->blames_choice = blames_choice;
     }
-    if (loss->reason == PCS_MISFIT_CONFLICT && !value->refusal)
+    if (loss->reason == PCS_UNUSED_CONFLICT && !value->refusal)
         value->refusal = message;
 }
 
@@ -176,7 +176,7 @@ int pcs_sweep_audit_load(struct pcs_sweep_audit *audit, const struct pcs_sweep *
         return -1;
     }
     for (int i = 0; i < PCS_KEYS_MAX; i++)
-        audit->used_keys[i] |= scenario->stated_keys[i];
+        audit->used_keys[i] |= scenario->origins[i] >= PCS_ORIGIN_FILE;
     audit->combinations_n++;
     audit->kinds |= PCS_KIND_BIT(scenario->collective.kind);
     take_axes(audit, sweep, index, &c);

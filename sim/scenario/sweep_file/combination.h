@@ -1,8 +1,8 @@
 /*
  * Loads a scenario with its overrides, and finds what became of each setting.
  *
- * If an override does not apply, the scenario is built and loaded again without it. It thus leaves
- * no trace, not even on the keys that it would have displaced.
+ * An override that does not apply leaves no trace. If it has displaced other keys, or only the
+ * checks of the whole scenario find it, the scenario is therefore loaded again without it.
  */
 #ifndef PCS_SCENARIO_SWEEP_FILE_COMBINATION_H
 #define PCS_SCENARIO_SWEEP_FILE_COMBINATION_H
@@ -22,8 +22,8 @@ struct pcs_loss {
     enum pcs_loss_cause cause;
     int axis;            /**< that does not apply, or -1 */
     const char *message; /**< a notice; for such an axis, its refusal */
-    const char *loser;   /**< as in struct pcs_misfit */
-    enum pcs_misfit_reason reason;
+    const char *loser;   /**< as in struct pcs_unused_key */
+    enum pcs_unused_reason reason;
     const char *refusal; /**< of a conflict, which stands unless some run takes the setting */
     struct pcs_loss *next;
 };
@@ -32,6 +32,7 @@ struct pcs_loss {
 struct pcs_combination {
     struct pcs_document document;
     const struct pcs_node *base;
+    struct pcs_load_context context;
     struct pcs_override *overrides;
     bool is_of_sweep; /**< otherwise an option that does not apply is refused */
     uint64_t kinds;   /**< of the sweep, as in owned_keys.h */
@@ -44,7 +45,7 @@ struct pcs_combination {
 int pcs_combination_build(struct pcs_combination *combination, struct pcs_error *error);
 
 /** Set `tree` and `losses`. @return as pcs_scenario_load_tree() */
-int pcs_combination_load(struct pcs_combination *combination, struct pcs_load_context context,
-                         struct pcs_scenario *scenario, struct pcs_error *error);
+int pcs_combination_load(struct pcs_combination *combination, struct pcs_scenario *scenario,
+                         struct pcs_error *error);
 
 #endif

@@ -19,6 +19,7 @@ struct pcs_override {
     bool is_of_kind;          /**< it is an axis that gives the kind, or is zipped with one */
     bool is_left_out;         /**< it does not apply, so it is skipped */
     bool is_given_up;         /**< it is skipped because the section around it cannot have it */
+    const char *successor;    /**< today's name of its key */
     const char *former_rival; /**< that it removes in a sweep of release 1; or NULL */
     struct pcs_override *next;
 

@@ -13,7 +13,7 @@
 #define PCS_KIND_BIT(kind) (UINT64_C(1) << (kind))
 
 struct pcs_withheld_key {
-    struct pcs_misfit misfit;
+    struct pcs_unused_key unused;
     struct pcs_override *source; /**< that sets it; NULL if it is of the base or inside a section */
 };
 
@@ -22,11 +22,10 @@ struct pcs_withheld_key {
  *
  * @param root   the scenario of that run, with its @p overrides
  * @param kinds  of the whole sweep
- * @param error  gets the words for the key's refusal
  * @return whether there is one
  */
 bool pcs_find_withheld_key(const struct pcs_node *root, struct pcs_override *overrides,
-                           uint64_t kinds, struct pcs_withheld_key *found, struct pcs_error *error);
+                           uint64_t kinds, struct pcs_withheld_key *found);
 
 /** @return the bit of the kind that a scenario names, or 0 */
 uint64_t pcs_kind_bit_of(const struct pcs_node *root);

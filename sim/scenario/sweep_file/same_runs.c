@@ -11,7 +11,6 @@
 #include "sim/base/text/dictionary.h"
 #include "sim/base/text/growing_string.h"
 #include "sim/base/yaml/yaml_reuse.h"
-#include "sim/migrate/former_defaults.h"
 #include "sim/scenario/keys/key.h"
 
 /* This many combinations at the start are loaded in any case. */
@@ -100,8 +99,9 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
     struct pcs_sweep copy = {.repeat = 1,
                              .cache = sweep->cache,
                              .is_as_stored = true,
-                             .former_defaults = pcs_former_defaults_of_stored_sweep(
-                                 pcs_sweep_has_former_meanings(sweep))};
+                             .author = pcs_sweep_has_former_meanings(sweep)
+                                           ? PCS_SWEEP_OF_RELEASE_1
+                                           : PCS_SWEEP_OF_RELEASE_2};
     struct pcs_dictionary seen = {};
 
     if (strlen(text) > PCS_YAML_BYTES_MAX)

@@ -8,7 +8,7 @@
 
 #include "workloads/distributions/sample.h"
 
-#define PCS_WORKLOAD_FIGURES 20
+#define PCS_WORKLOAD_FIGURES 17
 
 struct pcs_workload_figures {
     struct pcs_workload_figure {

@@ -12,9 +12,8 @@ enum {
     SPARSIFIED = 4,    /* any kind with collective.sparse, whatever the exemptions below say */
     NOT_NCCL = 8,      /* On GPUs, the engine's blocking kinds stand for NCCL's allreduce. */
     NOT_IN_PLACE = 16, /* See pcs_is_in_place(). */
+    LIBRARY = 32,      /* mpi */
 };
-
-#define KIND(name) (UINT64_C(1) << PCS_KIND_##name)
 
 static const struct pcs_cost_payers table[] = {
     {"costs.call", ENGINE | NOT_NCCL | SPARSE, 0},
@@ -22,16 +21,16 @@ static const struct pcs_cost_payers table[] = {
     {"costs.copy_in", ENGINE | NOT_NCCL | NOT_IN_PLACE, 0},
     {"costs.round", ENGINE, 0},
     {"costs.take", ENGINE | NOT_NCCL, 0},
-    {"costs.reduce", ENGINE | NOT_NCCL | SPARSE | SPARSIFIED, KIND(MPI)},
+    {"costs.reduce", ENGINE | NOT_NCCL | SPARSE | SPARSIFIED | LIBRARY, 0},
     {"costs.copy_out", ENGINE | NOT_NCCL | NOT_IN_PLACE, 0},
-    {"costs.scan", 0, KIND(GAUSSIANK) | KIND(OKTOPK)},
-    {"costs.select", SPARSIFIED, KIND(TOPKA) | KIND(TOPKDSA) | KIND(GTOPK) | KIND(OKTOPK)},
+    {"costs.scan", 0, PCS_HAS_THRESHOLDS},
+    {"costs.select", SPARSIFIED, PCS_HAS_EXACT_TOP},
     {"costs.staging", SPARSE, 0},
-    {"costs.sort", 0, KIND(GTOPK)},
-    {"costs.residual", 0, KIND(OKTOPK)},
-    {"costs.search", 0, KIND(OKTOPK)},
-    {"costs.region", 0, KIND(TOPKDSA) | KIND(OKTOPK)},
-    {"costs.region_copy", 0, KIND(TOPKDSA) | KIND(OKTOPK)},
+    {"costs.sort", 0, PCS_HAS_MERGING},
+    {"costs.residual", 0, PCS_HAS_ADAPTATION},
+    {"costs.search", 0, PCS_HAS_ADAPTATION},
+    {"costs.region", 0, PCS_HAS_REGIONS},
+    {"costs.region_copy", 0, PCS_HAS_REGIONS},
     {NULL, 0, 0},
 };
 
@@ -51,9 +50,11 @@ const struct pcs_cost_payers *pcs_cost_payers_find(const char *path)
 
 static bool is_paid_by(const struct pcs_cost_payers *cost, enum pcs_kind kind)
 {
-    const unsigned family = pcs_kind_is_sparse(kind) ? SPARSE : kind == PCS_KIND_MPI ? 0 : ENGINE;
+    const unsigned family = pcs_kind_is_sparse(kind) ? SPARSE
+                            : kind == PCS_KIND_MPI   ? LIBRARY
+                                                     : ENGINE;
 
-    return (cost->families & family) || (cost->kinds >> kind & 1);
+    return (cost->families & family) || (pcs_kind_row(kind)->traits & cost->trait);
 }
 
 /** Name the kinds that pay a cost, or those that do not if they are fewer. */

@@ -7,9 +7,9 @@
 #include "sim/scenario/keys/key.h"
 
 struct pcs_cost_payers {
-    const char *path;  /**< of the cost's key */
-    unsigned families; /**< of kinds that all pay it; private */
-    uint64_t kinds;    /**< a bit for each further kind that pays it */
+    const char *path;     /**< of the cost's key */
+    unsigned families;    /**< of kinds that all pay it; private */
+    enum pcs_trait trait; /**< of the further kinds that pay it */
 };
 
 /** @return the table, whose last row has no path */

@@ -80,7 +80,6 @@ Test(keys, traits_agree_with_the_carrier_and_the_start)
             {PCS_HAS_DENSE_VALUES, !pcs_kind_is_sparse(kind)},
             {PCS_HAS_SERVERS, pcs_kind_has_servers(kind)},
             {PCS_HAS_OWN_ROUNDS, pcs_kind_has_engine(kind) || pcs_kind_has_servers(kind)},
-            {PCS_HAS_ARRIVALS, pcs_kind_row(kind)->start >= PCS_START_GIVEN},
             {PCS_HAS_LATE_RANKS, is_global && !pcs_kind_waits_for_all(kind)},
         };
         for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
@@ -103,7 +102,7 @@ Test(keys, kinds_set_keys)
         cr_expect(eq(int, keys, settings), "%s: %s", row->name, row->settings);
         snprintf(text, sizeof text, "ranks: 4\nsteps: 1000\ncollective: {kind: %s, bytes: 64%s}\n",
                  row->name,
-                 row->start == PCS_START_GIVEN       ? ", arrivals: 1"
+                 row->traits & PCS_HAS_ARRIVALS      ? ", arrivals: 1"
                  : kind == PCS_KIND_HIERARCHICAL_SGD ? ", levels: 2x2/4x4"
                                                      : "");
         free(text_canonical(text, NULL));

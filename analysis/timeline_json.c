@@ -261,5 +261,7 @@ int pcs_timeline_json(const struct pcs_run *run, FILE *out, struct pcs_error *er
     if (rc < 0)
         return -1;
     fputs("\n]}\n", out);
-    return fflush(out) != 0 || ferror(out) ? pcs_error_system(error, errno, "cannot write the timeline") : 0;
+    return fflush(out) != 0 || ferror(out)
+               ? pcs_error_system(error, errno, "cannot write the timeline")
+               : 0;
 }

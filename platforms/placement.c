@@ -44,7 +44,8 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
     char pattern[32];
 
     if (!layout->spec.placement_file)
-        return pcs_error_about(error, "placement_file", "missing; expected the name of a host file");
+        return pcs_error_about(error, "placement_file",
+                               "missing; expected the name of a host file");
     if (pcs_hostfile_read(layout->spec.placement_file, ranks, &hostfile, error) < 0)
         return pcs_error_blame_key(error, "placement_file");
     int rank = 0;
@@ -55,7 +56,8 @@ static int read_file(const struct pcs_layout *layout, int ranks, int *of_rank,
     const bool needs_groups =
         rank < ranks && of_rank[rank] >= layout->hosts && layout->spec.model == PCS_PLATFORM_ARIES;
     if (rank < ranks)
-        pcs_error_about(error, "placement_file", "line %d: the model has no host '%s'; expected %s0 to %s%d%s",
+        pcs_error_about(
+            error, "placement_file", "line %d: the model has no host '%s'; expected %s0 to %s%d%s",
             hostfile.hosts[rank].line, hostfile.hosts[rank].name, prefix, prefix, layout->hosts - 1,
             needs_groups ? ", or a larger machine through platform.groups" : "");
     pcs_hostfile_fini(&hostfile);

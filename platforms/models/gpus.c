@@ -43,7 +43,7 @@ static int check_rate(const char *key, const struct pcs_times *times, struct pcs
     return bytes_per_s >= PCS_GPUS_BYTES_PER_S_MIN && bytes_per_s <= PCS_GPUS_BYTES_PER_S_MAX
                ? 0
                : pcs_error_about(error, key, "%g GB/s in the last line; expected 0.001 to 2000",
-                               bytes_per_s / 1e9);
+                                 bytes_per_s / 1e9);
 }
 
 static int check(const struct pcs_layout *layout, struct pcs_error *error)
@@ -55,18 +55,20 @@ static int check(const struct pcs_layout *layout, struct pcs_error *error)
                                                 : NULL;
 
     if (missing)
-        return pcs_error_about(error, missing, "missing; expected it, or a preset such as h100-ndr");
+        return pcs_error_about(error, missing,
+                               "missing; expected it, or a preset such as h100-ndr");
     if (check_rate("inside", &spec->inside, error) < 0 ||
         check_rate("between", &spec->between, error) < 0)
         return -1;
     if (spec->ranks_per_node > spec->gpus)
-        return pcs_error_about(error, "ranks_per_node", "%d ranks on %d GPUs; expected at most one on each",
-                             spec->ranks_per_node, spec->gpus);
+        return pcs_error_about(error, "ranks_per_node",
+                               "%d ranks on %d GPUs; expected at most one on each",
+                               spec->ranks_per_node, spec->gpus);
     if (spec->scale > 1)
         return pcs_error_about(error, "scale", "times of GPUs are of real sizes; expected 1");
     if ((long long)layout->nodes * spec->gpus > PCS_HOSTS_MAX)
         return pcs_error_about(error, "gpus", "%lld in all; expected at most %d",
-                             (long long)layout->nodes * spec->gpus, PCS_HOSTS_MAX);
+                               (long long)layout->nodes * spec->gpus, PCS_HOSTS_MAX);
     return 0;
 }
 

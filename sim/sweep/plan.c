@@ -246,7 +246,8 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
         return PCS_FAIL_MEMORY(error);
     }
     [[gnu::cleanup(pcs_free)]] char *text = pcs_scenario_text(&scenario);
-    model.cluster = pcs_plan_add_cluster(plan, text, pcs_scenario_has_fixed_delays(&scenario), pcs_seed_files_exist(&scenario.seed_files));
+    model.cluster = pcs_plan_add_cluster(plan, text, pcs_scenario_has_fixed_delays(&scenario),
+                                         pcs_seed_files_exist(&scenario.seed_files));
     model.weight = pcs_estimate_weight(&scenario, model.machine);
     do {
         model.index = (*next)++;

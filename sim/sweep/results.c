@@ -159,7 +159,8 @@ static void put_row(const struct table *table, const struct pcs_planned_run *run
         return;
     }
     put_summary(table, stored->text, false, out);
-    fprintf(out, ",%s", stored->machine < PCS_SIMULATORS ? pcs_simulator_name(stored->machine) : "");
+    fprintf(out, ",%s",
+            stored->machine < PCS_SIMULATORS ? pcs_simulator_name(stored->machine) : "");
     pcs_quantities_put_numbers(&table->quantities, &(int){(int)(run - table->plan->runs)}, 1, out);
     put_summary(table, stored->text, true, out);
     if (table->previous)

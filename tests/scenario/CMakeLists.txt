@@ -1,6 +1,7 @@
 pcs_add_criterion_test(scenario.c PARTS scenario SANITIZED
   QUICK --filter "*/!(mutants*)"
-  TIMEOUT 300 SOURCES keys.c scenario_errors.c scenario_fuzz.c HELPERS scenario_file.c
+  TIMEOUT 300 SOURCES keys.c origins.c scenario_errors.c scenario_fuzz.c
+  HELPERS scenario_file.c
   LIBS pcs_scenario)
 
 pcs_add_script_test(keys.sh PARTS scenario)

@@ -32,7 +32,8 @@ range='vary: {ranks: {from: 2, to: 3, step: 1}}'
 has_barrier 'absent absent' "$range"
 has_barrier 'absent absent' "$range, format: 1"
 has_barrier 'true true' "$range, format: 0"
-has_barrier 'true true' 'format: 0, zip: {collective.kind: [solo, quorum], collective.candidates: [~, 2]}'
+has_barrier 'true true' \
+    'format: 0, zip: {collective.kind: [solo, quorum], collective.candidates: [~, 2]}'
 has_barrier absent 'slurm: {chunk: 2}'
 
 # Rows of different machines are never mixed.

@@ -147,7 +147,8 @@ int pcs_recording_end(struct pcs_recording *recording, struct pcs_error *error)
         !close_policy_outputs(recording->recorder.policy) || ferror(recording->out);
     if (fclose(recording->out) == 0 && !is_lost)
         return 0;
-    return pcs_error_system(error, errno ? errno : EIO, "cannot write the recording"); /* rows were lost before */
+    return pcs_error_system(error, errno ? errno : EIO,
+                            "cannot write the recording"); /* rows were lost before */
 }
 
 int pcs_recording_play(const char *folder, struct pcs_recorder *recorder)

@@ -22,7 +22,7 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
     for (size_t i = 0; i < tasks.n; i++) {
         if (c->plans[i].status != PCS_OK) {
             *error = c->plans[i].error;
- pcs_error_prefix(error, "%s", c->job.rules[i].name);
+            pcs_error_prefix(error, "%s", c->job.rules[i].name);
             return c->plans[i].status;
         }
     }

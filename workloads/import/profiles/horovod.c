@@ -274,8 +274,7 @@ static int add_steps(struct horovod *h, const char *file, struct pcs_import *imp
                                  "one's start is not known",
                                  h->steps, h->steps == 1 ? "" : "s");
     struct cell *steps = calloc(h->steps * ((size_t)h->ranks + 1), sizeof *steps);
-    const int rc = steps ? add_times(h, steps, file, import)
-                         : pcs_import_refuse_memory(import);
+    const int rc = steps ? add_times(h, steps, file, import) : pcs_import_refuse_memory(import);
     free(steps);
     if (rc == 0 && import->times_n == before)
         return pcs_import_refuse(import, file,
@@ -293,9 +292,8 @@ int pcs_horovod_read(struct pcs_import *import, const char *file, FILE *in)
 {
     struct horovod h = {0};
     struct pcs_events_header header;
-    const int rc = pcs_events_read(in, take, &h, &header)
-                       ? add_steps(&h, file, import)
-                       : pcs_import_refuse_memory(import);
+    const int rc = pcs_events_read(in, take, &h, &header) ? add_steps(&h, file, import)
+                                                          : pcs_import_refuse_memory(import);
 
     pcs_dictionary_fini(&h.processes);
     free(h.tensors);

@@ -71,7 +71,8 @@ static int read_layout(struct pcs_compare_job *job, int logged_ranks, struct pcs
     struct pcs_error cause;
     if (text && pcs_job_layout_parse(text, layout, &cause) < 0)
         return pcs_error_set(error, "--%s", cause.text);
-    if (text && pcs_compare_is_measured(job) && pcs_job_layout_match(layout, logged_ranks, error) < 0)
+    if (text && pcs_compare_is_measured(job) &&
+        pcs_job_layout_match(layout, logged_ranks, error) < 0)
         return -1;
     job->assumes_micro_batches = request->micro_batches == 0 && layout->sizes[PCS_AXIS_PP] > 1;
     if (job->assumes_micro_batches)

@@ -51,6 +51,11 @@ uint32_t pcs_run_first_limited_step(const struct pcs_run *run)
                : 0;
 }
 
+const char *pcs_run_renamed_key(const struct pcs_run *run, const char *path)
+{
+    return pcs_migrate_quorum_key(&run->scenario, path);
+}
+
 bool pcs_run_has_former_metrics(const struct pcs_run *run)
 {
     return run->summary.metrics_revision < PCS_FIRST_METRICS_REVISION;

@@ -75,7 +75,7 @@ bool pcs_saved_table_is_users(const struct pcs_csv_reader *csv, int field)
     const int keys_end = pcs_csv_reader_find(csv, "run_id");
 
     if (!is_in_scenario(name))
-        return is_added(csv, field);
+        return is_added(csv, field) && strcmp(name, PCS_RUN_COLUMN) != 0;
     for (int key = 0; key < keys_end && pcs_quantities_has_unit(name); key++) {
         if (is_in_scenario(csv->names[key]) && pcs_starts_with(name, csv->names[key]))
             return false;

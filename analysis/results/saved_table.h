@@ -7,6 +7,9 @@
 
 #include "sim/base/csv/csv.h"
 
+/** This key column repeats the run id where the varied keys are unknown. */
+#define PCS_RUN_COLUMN "unrecorded_keys"
+
 /** What the rows so far show about the end of a complete row. It starts zeroed. */
 struct pcs_saved_rows {
     size_t n;

@@ -30,6 +30,7 @@ static const struct former_default {
     {PCS_FORMER_COPIES, PCS_KEY_OF_SHIFTED_COPIES, "", nullptr, nullptr},
     {PCS_FORMER_MEANINGS, PCS_KEY_OF_UPDATES, "", nullptr, nullptr},
     {PCS_FORMER_MEANINGS, PCS_KEY_OF_WIDE_NORMALS, "", nullptr, nullptr},
+    {PCS_FORMER_LOCAL_STEPS, PCS_KEY_OF_BLOCKING_STEPS, "", nullptr, nullptr},
     {PCS_FORMER_FORMAT_1, "collective.in_place", "false", nullptr, nullptr},
     {PCS_FORMER_FORMAT_1, "collective.nudging", "none", nullptr, nullptr},
     {PCS_FORMER_FORMAT_0, "barrier", "true", nullptr, nullptr},
@@ -72,6 +73,15 @@ int pcs_former_defaults_write(unsigned set, struct pcs_document *document, struc
             return -1;
     }
     return 0;
+}
+
+bool pcs_has_former_default(const char *path)
+{
+    const struct former_default *one = defaults;
+
+    while (one < defaults + countof(defaults) && strcmp(one->path, path) != 0)
+        one++;
+    return one < defaults + countof(defaults);
 }
 
 const char *pcs_former_rival(const char *path)

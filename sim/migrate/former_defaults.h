@@ -28,6 +28,8 @@ enum pcs_former_default : unsigned {
     PCS_FORMER_FORMAT_0 = 1U << 14,
     /** The keys `candidates` and `trigger` are accepted, as in all stored files. */
     PCS_FORMER_QUORUM = 1U << 15,
+    /** Only the search for the runs of release 1 needs this. */
+    PCS_FORMER_LOCAL_STEPS = 1U << 16,
 
     PCS_FORMER_OF_STORED_RUN = PCS_FORMER_FORMAT_1 - 1,
     PCS_FORMER_OF_RELEASE_1 = PCS_FORMER_FORMAT_1 - PCS_FORMER_LEAD_IN,
@@ -42,8 +44,13 @@ void pcs_former_defaults_apply(unsigned set, struct pcs_document *document, stru
 int pcs_former_defaults_write(unsigned set, struct pcs_document *document, struct pcs_node *root,
                               struct pcs_error *error);
 
-/** In a sweep of release 1, an override of `layers` or `bucket_bytes` removes the other key.
- *  @return that key, or NULL */
+/** @return whether any format or release had another default for a key */
+bool pcs_has_former_default(const char *path);
+
+#define PCS_RELEASE_2 20000
+
+/** In a sweep of release 1, an override of `layers` or `bucket_bytes` removes the other key, unless
+ *  PCS_RELEASE_2 has run it. @return that key, or NULL */
 const char *pcs_former_rival(const char *path);
 
 #endif

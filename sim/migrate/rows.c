@@ -20,15 +20,14 @@ int pcs_release_model(int release, int64_t network_revision, int64_t metrics_rev
     return metrics_revision < 0 ? PCS_RELEASE_1_3 : PCS_SOME_RELEASE_1;
 }
 
-void pcs_migrate_quorum_keys(struct pcs_yaml_keys *keys)
+const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path)
 {
     const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
-    const bool is_last = strcmp(pcs_yaml_text(keys, "collective.trigger", ""), "last") == 0;
+    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
 
-    if (!candidates)
-        return;
-    pcs_yaml_keys_set(keys, "collective.drawn", candidates);
-    pcs_yaml_keys_set(keys, "collective.arrivals", is_last ? candidates : "1");
-    pcs_yaml_keys_remove(keys, "collective.candidates");
-    pcs_yaml_keys_remove(keys, "collective.trigger");
+    if (strcmp(path, "collective.drawn") == 0)
+        return candidates;
+    if (strcmp(path, "collective.arrivals") == 0 && trigger)
+        return strcmp(trigger, "last") == 0 ? candidates : "1";
+    return NULL;
 }

@@ -40,7 +40,7 @@ static inline void pcs_migrate_cell(char *cell)
 int pcs_release_model(int release, int64_t network_revision, int64_t metrics_revision);
 
 /** Release 0.1.0 spelled a quorum as `candidates` and `trigger` instead of `drawn` and `arrivals`.
- */
-void pcs_migrate_quorum_keys(struct pcs_yaml_keys *keys);
+ *  @return the value of one of today's keys in a run that has that spelling, or NULL */
+const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path);
 
 #endif

@@ -9,7 +9,7 @@
 #include "sim/run/store/stored_run.h"
 #include "sim/sweep/policy_runs.h"
 
-static bool has_machine(const struct pcs_planned_run *run, const struct pcs_stored_run *stored)
+bool pcs_lookup_has_machine(const struct pcs_planned_run *run, const struct pcs_stored_run *stored)
 {
     return stored->machine ? pcs_simulator_find(stored->machine) == run->machine
                            : run->is_default_machine;
@@ -28,7 +28,7 @@ static void offer(struct pcs_planned_run *run, const struct pcs_stored_run *stor
 {
     struct pcs_run_state *state = &run->stored;
 
-    if (!has_machine(run, stored))
+    if (!pcs_lookup_has_machine(run, stored))
         return;
     if (stored->folder)
         snprintf(state->folder, sizeof state->folder, "%s", stored->folder);
@@ -92,7 +92,8 @@ static void adopt(struct pcs_plan *plan, struct pcs_planned_run *run,
     const bool is_same = strcmp(own->other_data, other->other_data) == 0 ||
                          (*own->other_id && strcmp(own->other_id, other->other_id) == 0);
 
-    if (!is_same || !has_machine(run, stored) || (stored->exit_code && run->has_adopted_result))
+    if (!is_same || !pcs_lookup_has_machine(run, stored) ||
+        (stored->exit_code && run->has_adopted_result))
         return;
     run->has_adopted_result = stored->exit_code == 0;
     memcpy(run->policy.digest, other->digest, sizeof other->digest);
@@ -173,7 +174,10 @@ void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notic
                    "the %sdata files of %zu stored runs have changed, so these runs "
                    "count as missing",
                    plan->has_policy && plan->sweep->policy_file ? "policy or the " : "", changed);
-    if (stale)
+    if (plan->is_of_earlier_model)
+        pcs_notify(notices, "collecting the runs of an earlier release, whose results can differ "
+                            "from today's; without --collect, the sweep repeats them");
+    else if (stale)
         pcs_notify(notices,
                    "keeping %zu run%s of another version or build of pcollsim; "
                    "--redo-stale repeats them",

@@ -19,4 +19,7 @@ size_t pcs_lookup_select(struct pcs_plan *plan, const struct pcs_sweep_request *
 /** Report the kept runs of other builds, and data that has changed. */
 void pcs_lookup_send_notices(const struct pcs_plan *plan, const struct pcs_notices *notices);
 
+/** @return whether a stored run has the machine of a planned one */
+bool pcs_lookup_has_machine(const struct pcs_planned_run *run, const struct pcs_stored_run *stored);
+
 #endif

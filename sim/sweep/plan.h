@@ -76,13 +76,14 @@ struct pcs_plan {
     struct pcs_alias *aliases;
     struct pcs_dictionary alias_ids; /**< numbered like the aliases */
     struct pcs_dictionary clusters;  /**< the distinct texts of clusters.h */
-    struct pcs_dictionary labels;    /**< of the policies; in a stored plan, all its texts */
+    struct pcs_dictionary labels;    /**< of the policies */
     struct pcs_launcher_options launcher;
     struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
     struct pcs_sweep_audit audit;   /**< owns the values that differ from those in the file */
     struct pcs_spellings spellings; /**< owns the values that were typed in another way */
     int other_release;  /**< the newest with another model and results that the plan lacks; or 0 */
     bool has_own_model; /**< the folder has a run of today's model, of any sweep */
+    bool is_of_earlier_model; /**< see earlier_plan.h */
     bool has_refused;   /**< a combination could not be planned */
     uint64_t refused_index; /**< or the sweep's count, if the fault is in no single one */
     bool has_valid;         /**< another one could */

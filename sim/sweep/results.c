@@ -159,8 +159,7 @@ static void put_row(const struct table *table, const struct pcs_planned_run *run
         return;
     }
     put_summary(table, stored->text, false, out);
-    fprintf(out, ",%s",
-            stored->machine < PCS_SIMULATORS ? pcs_simulator_name(stored->machine) : "");
+    fprintf(out, ",%s", pcs_simulator_name(stored->machine));
     pcs_quantities_put_numbers(&table->quantities, &(int){(int)(run - table->plan->runs)}, 1, out);
     put_summary(table, stored->text, true, out);
     if (table->previous)
@@ -318,16 +317,6 @@ static bool find_rows(const struct pcs_plan *plan, const char *folder,
         has_all &= !pcs_plan_is_done(run) ||
                    pcs_previous_table_carry(previous, pcs_plan_stored_id(run)) >= 0;
     return has_all;
-}
-
-size_t pcs_results_count_rows(const char *folder)
-{
-    struct pcs_previous_table previous;
-
-    pcs_previous_table_read(&previous, pcs_path("%s/results.csv", folder).text, NULL);
-    const size_t n = (size_t)previous.labels.n;
-    pcs_previous_table_fini(&previous);
-    return n;
 }
 
 bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder)

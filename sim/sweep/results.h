@@ -22,9 +22,6 @@ int pcs_results_print(const void *plan, FILE *out);
 /** Check that neither name belongs to a file of another kind. */
 enum pcs_status pcs_results_check(const char *folder, struct pcs_error *error);
 
-/** @return the number of runs in the folder's results.csv; 0 without one */
-size_t pcs_results_count_rows(const char *folder);
-
 /** @return whether the folder's results.csv has a run that is not done in the plan */
 bool pcs_results_would_lose_rows(const struct pcs_plan *plan, const char *folder);
 

@@ -12,7 +12,6 @@
 #include "sim/run/results/simulator.h"
 
 struct pcs_plan;
-struct pcs_sweep;
 
 /** If an unfinished sweep in the folder has results that the plan lacks, keep their table. */
 enum pcs_status pcs_sweep_keep_unfinished(const struct pcs_plan *plan, const char *folder,
@@ -32,13 +31,9 @@ bool pcs_sweep_is_unfinished(const char *folder);
  *  @return whether the folder lists the runs of such a sweep */
 bool pcs_sweep_unfinished_machine(const char *folder, enum pcs_simulator *machine);
 
-/**
- * Read the plan of the unfinished sweep, or else pcs_stored_plan_read(). Blocks.
- *
- * @param text  gets the list of the unfinished sweep, which the plan borrows, to free(); or NULL
- */
-enum pcs_status pcs_sweep_read_stored(const char *folder, const struct pcs_sweep *sweep,
-                                      struct pcs_plan *plan, char **text, struct pcs_error *error);
+/** Write the table that a report would read, unless that is results.csv. Blocks. */
+enum pcs_status pcs_sweep_collect_unmatched(const char *folder, const struct pcs_notices *notices,
+                                            struct pcs_error *error);
 
 /**
  * Print the finished runs of an unfinished sweep in the form of results.csv. A notice gives their

@@ -131,14 +131,12 @@ class Columns(Case):
         rewrite("old/results.csv",
                 lambda number, cells: cells + (["a", "7"] if number else LAST[:2]))
         self.assertEqual({row["staleness_p99"] for row in self.wide("old")}, {""})
-        edit("old/results.csv", r"[^\n]*\n\Z", "")  # Only an incomplete table is written again.
         self.pcollsim("sweep", "old", "--collect")
         with open("old/results.csv") as file:
             header, *rows = csv.reader(file)
         self.assertEqual(header[-6:], LAST + [f"user.{name}" for name in LAST[:2]])
         for cells in rows:
-            own = ["", ""] if cells is rows[-1] else ["a", "7"]
-            self.assertEqual(cells[-5:], ["", "", "", *own])
+            self.assertEqual(cells[-5:], ["", "", "", "a", "7"])
             self.assertEqual(float(cells[-6]), float(cells[header.index("active_mean")]) /
                              int(cells[header.index("ranks")]))
 

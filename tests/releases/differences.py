@@ -483,8 +483,9 @@ def attempt(label, *words):
     return code == 0
 
 
-def compare_runs(label, stored, found, columns):
+def compare_runs(label, stored, table, columns):
     """Later releases store a varied value without the quotes that it had in YAML."""
+    found = read(table)
     if len(found) != len(stored):
         yield f"{label} changes the number of runs"
         return
@@ -515,7 +516,7 @@ def check_result(folder):
             ("sweep of a result", "results", ["sweep", "--repeat=1"])]:
         shutil.rmtree("again", ignore_errors=True)
         if (yield from attempt(label, *words, folder, "-o", "again")):
-            yield from compare_runs(label, stored, read(f"again/{table}.csv"), SETTINGS)
+            yield from compare_runs(label, stored, f"again/{table}.csv", SETTINGS)
 
 
 def check_sweep(folder, command):
@@ -527,12 +528,9 @@ def check_sweep(folder, command):
     yield from attempt("sweep --scenario", *words, "--scenario", stored[-1]["run_id"])
     table.unlink()
     if (yield from attempt("sweep --collect", *words, "--collect")):
-        # Without its table, an earlier sweep gets the keys and the order of its stored scenarios.
-        by_id = (sorted(rows, key=lambda row: row["run_id"]) for rows in (stored, read(table)))
-        columns = list(stored[0])
-        yield from compare_runs("sweep --collect", *by_id, columns[columns.index("run_id"):])
+        yield from compare_runs("sweep --collect", stored, table, stored[0])
     if (yield from attempt("resumed sweep", *words)):
-        yield from compare_runs("resumed sweep", stored, read(table), SETTINGS)
+        yield from compare_runs("resumed sweep", stored, table, SETTINGS)
 
 
 def check_stored(commands, outcomes):

@@ -50,9 +50,6 @@ COMMANDS = {
 }
 # These releases stored the scenario of a run only in its result folder.
 WITHOUT_SCENARIOS = ("1.0.0", "1.1.0", "1.2.0", "1.3.0")
-# The stored scenarios spell the varied values of these sweeps as sections or absolute paths.
-RESPELLED = ("1.6.0/quoted-cells/finished", "1.6.0/traces-finished", "1.7.5/sweep-defaults",
-             "1.7.5/sweep-rivals", "2.0.0/sweep-of-1.7.5")
 # These files are no sweep of their own. They complete 0.1.0/sweep-half.
 ADDED = "1.7.5/added-to-0.1.0"
 
@@ -237,44 +234,58 @@ class Sweeps(Case):
     def collect(self, sweep, folder):
         done = subprocess.run([PCOLLSIM, "sweep", *operands(sweep, folder), "--collect"],
                               text=True, capture_output=True)
-        self.assertIn("collecting the runs of an earlier release", done.stderr)
         self.assertEqual(done.returncode, int("half" in sweep), done.stderr)
+        self.assertIn("lack their scenarios" if sweep.startswith(WITHOUT_SCENARIOS) else
+                      "collecting the runs of an earlier release", done.stderr)
         return read(f"{folder}/results.csv")
-
-    def assert_same_figures(self, collected, rows):
-        columns = ["seed", *list(rows[0])[list(rows[0]).index("run_id"):]]
-        columns = [column for column in columns if column in collected[0]]
-        self.assertLessEqual({*USUAL_FIGURES, *SETTINGS[:2]}, set(columns))
-        self.assertCountEqual(cells(collected, columns), cells(rows, columns))
-
-    def test_collecting_keeps_a_finished_table(self):
-        for sweep in (sweep for sweep in self.sweeps if "half" not in sweep):
-            with self.subTest(sweep):
-                folder = self.copy(sweep)
-                self.collect(sweep, folder)
-                self.assertLessEqual(contents(sweep).items(), contents(folder).items())
 
     def test_collecting_gives_the_stored_table(self):
         for sweep in self.sweeps:
             with self.subTest(sweep):
                 folder, rows = self.copy(sweep), stored_rows(sweep)
-                Path(folder, "results.csv").unlink(missing_ok=True)
+                if not sweep.startswith(WITHOUT_SCENARIOS):
+                    Path(folder, "results.csv").unlink(missing_ok=True)
                 collected = self.collect(sweep, folder)
-                self.assert_same_figures(collected, rows)
-                self.assert_reports(folder, rows)
-                if "run" in collected[0]:
-                    self.assertTrue(sweep.startswith(WITHOUT_SCENARIOS))
-                elif sweep not in RESPELLED:
+                if sweep == "1.0.0/sweep-half":  # It has no list of its runs either.
+                    self.assert_reports(folder, rows)
+                else:
                     self.assertEqual(cells(collected, rows[0]), cells(rows, rows[0]))
-                keys = list(collected[0])[:list(collected[0]).index("run_id")]
-                self.assertEqual(len({str(row) for row in cells(collected, keys)}), len(rows))
+
+    def test_runs_without_scenarios_are_collected_one_by_one(self):
+        for sweep in "1.1.0/sweep-finished", "1.2.0/sweep-of-1.1.0", "1.3.0/sweep-finished":
+            with self.subTest(sweep):
+                folder, rows = self.copy(sweep), stored_rows(sweep)
+                Path(folder, "results.csv").unlink()
+                self.assertCountEqual([row["unrecorded_keys"] for row in self.collect(sweep, folder)],
+                                      [row["run_id"] for row in rows])
+                self.assert_reports(folder, rows)
+                self.assertNotIn("unrecorded_keys", self.resume(sweep, folder)[0])
 
     def test_collecting_finds_the_runs_of_two_releases_in_one_folder(self):
         folder = self.copy("0.1.0/sweep-half")
         shutil.copytree(ADDED, folder, dirs_exist_ok=True,
                         ignore=shutil.ignore_patterns("results.csv"))
         self.pcollsim("sweep", folder, "--collect")
-        self.assert_same_figures(read(f"{folder}/results.csv"), read(f"{ADDED}/results.csv"))
+        self.assert_reports(folder, read(f"{ADDED}/results.csv"))
+
+    def test_collecting_takes_no_run_of_another_setting(self):
+        for sweep in "1.7.5/sweep-finished", "2.0.0/sweep-finished":
+            folder = self.copy(sweep)
+            for option in ("--set=workload.delay=5ms", "--set=costs.copy_in=1ns", "--set=seed=7",
+                           "--set=workload.compute_parts=2", "--machine=rounds"):
+                with self.subTest(sweep=sweep, option=option):
+                    done = subprocess.run([PCOLLSIM, "sweep", folder, "--collect", option],
+                                          text=True, capture_output=True)
+                    self.assertEqual(done.returncode, 1, done.stderr)
+                    self.assertIn("4 runs are missing", done.stderr)
+
+    def test_collecting_takes_no_run_on_other_data(self):
+        shutil.copytree("1.6.0", "changed")
+        [data] = Path("changed").rglob("noisy.csv")
+        data.write_text(Path(data.parent, "calm.csv").read_text())
+        done = subprocess.run([PCOLLSIM, "sweep", "changed/traces-finished", "--collect"],
+                              text=True, capture_output=True)
+        self.assertIn("2 runs are missing", done.stderr)
 
     def test_an_old_id_gives_its_scenario(self):
         """An id is the start of the SHA-256 of the scenario, as its release has written it."""
@@ -283,7 +294,7 @@ class Sweeps(Case):
                 run_id = stored_rows(sweep)[-1]["run_id"]
                 command = "sweep", *operands(sweep, sweep), "--scenario", run_id
                 if sweep.startswith(WITHOUT_SCENARIOS) and not Path(sweep, "runs", run_id).exists():
-                    self.assertIn("has not stored the scenario", self.refused(*command))
+                    self.assertIn("whose scenario the folder has stored", self.refused(*command))
                 else:
                     text = self.pcollsim(*command)
                     self.assertEqual(hashlib.sha256(text.encode()).hexdigest()[:16], run_id)
@@ -333,7 +344,8 @@ class Sweeps(Case):
                 if Path(sweep, "runs").exists():  # Release 0.1.0 stored folders instead of rows.
                     for row in stored_rows(sweep):
                         self.assert_reports(f"{folder}/runs/{row['run_id']}", [row])
-                self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
+                else:
+                    self.assert_reports(f"{folder}/results-before-1.csv", stored_rows(sweep))
 
 
 class CurrentModel(Case):

@@ -73,6 +73,7 @@ READERS_OF_STORED_FILES = {
     "sim/scenario/stated.c": "the record in manifest.yaml",
     "sim/scenario/sweep_file/standalone.c": "scenario.yaml, which it copies to sweep.yaml",
     "sim/scenario/sweep_file/sweep_scenario.c": "sweep.yaml",
+    "sim/sweep/earlier_plan.c": "the rows and scenarios of a sweep folder",
     "sim/sweep/results.c": "results.csv",
     "sim/sweep/unfinished.c": "sweep-pending",
 }

@@ -95,10 +95,11 @@ class EarlierRelease(Case):
         cells = [(row[KEY], row["workload.delay"]) for row in self.wide("half", "plain")]
         self.assertEqual((len(cells), len(set(cells))), (2 + 4, 4))
 
-    def test_collecting_a_folder_keeps_its_table(self):
+    def test_collecting_a_folder_repairs_its_cells(self):
         table = Path("finished/results.csv").read_bytes()
         self.pcollsim("sweep", "finished", "--collect")
-        self.assertEqual(Path("finished/results.csv").read_bytes(), table)
+        self.assertEqual(column("finished", KEY), self.names)
+        self.assertEqual(Path("finished/results-before-1.csv").read_bytes(), table)
 
     def test_running_a_folder_repeats_its_runs(self):
         for folder, kept_n in ("finished", 4), ("half", 2):

@@ -33,11 +33,6 @@ says err 'unfinished, and its 2 finished runs'
 file=$first/sweeps/kinds.yaml
 cp -r "$first/sweep-half" old
 call 1 sweep "$file" -o old --collect
-says err 'only 2 of 4 runs'
-cp -r old later
-cp -r "$first/sweep-finished/runs" later
-call 0 sweep "$file" -o later --collect
-equal "$(values later/results.csv run_id)" "$(values "$first/sweep-finished/results.csv" run_id)"
 equal "$(values old/results.csv machine)" 'smpi smpi'
 to_do 4 "$file" -o old
 equal "$(values old/results.csv machine)" 'built-in built-in built-in built-in'
@@ -48,33 +43,26 @@ cp -r "$first/sweep-finished" kept
 call 1 sweep "$file" -o kept --memory 1KiB
 identical kept/results.csv "$first/sweep-finished/results.csv"
 
-# If two releases have worked in a folder, the runs of both are collected.
-cp -r "$first/sweep-finished" both
-rm both/results.csv
-cp "$second/sweep-finished/rows-1-of-1" both/rows-1-of-2
-call 0 sweep "$file" -o both --collect
-for folder in "$first" "$second"; do
-    for id in $(values "$folder/sweep-finished/results.csv" run_id); do
-        says both/results.csv ",$id,"
-    done
-done
-
-# Runs that differ in a key which the sweep file does not vary are kept apart by that key.
-cp -r "$first/sweep-half" mixed
+# A run whose keys are translated is found under its old id.
 id=$(values "$first/results/quorum/summary.csv" run_id)
-cp -r "$first/results/quorum" "mixed/runs/$id"
-echo '{scenario: small.yaml, vary: {steps: [8]}}' > steps.yaml
-call 0 sweep steps.yaml -o mixed --collect
-equal "$(values mixed/results.csv collective.kind | xargs -n1 | sort | xargs)" 'quorum sync sync'
-call 0 sweep steps.yaml -o mixed --scenario "$id"
-identical out "$first/results/quorum/scenario.yaml"
-
+mkdir -p quorum/runs
+cp -r "$first/results/quorum" "quorum/runs/$id"
 sed 's/kind: solo/kind: quorum, candidates: 2, trigger: last/' "$first/scenarios/defaults.yaml" > quorum.yaml
 printf 'format: 0\nscenario: quorum.yaml\n' > w.yaml
+call 0 sweep w.yaml -o quorum --collect
+equal "$(values quorum/results.csv run_id)" "$id"
+call 0 sweep w.yaml -o quorum --scenario "$id"
+identical out "$first/results/quorum/scenario.yaml"
 # Both triggers of a single candidate are one run.
 echo 'vary: {collective.candidates: [1], collective.trigger: [first, last]}' >> w.yaml
 to_do 1 w.yaml -o twins
 says err 'the same run as one before'
+
+# A failed run of an earlier model is found by the hash of its stored scenario.
+cp -r "$PCS_SOURCE/tests/releases/2.0.0/sweep-finished" failing
+sed -i -E '2s/,done,.*\tformat=/,failed,no luck\tformat=/' failing/rows-1-of-1
+call 1 sweep failing --collect
+says err '1 run has failed; .* no luck'
 
 # A table is replaced only by a complete one; meanwhile the report shows the finished runs.
 echo '{scenario: small.yaml, vary: {costs.call: [1us, 2us, 3us, 4us]}}' > w.yaml

@@ -15,8 +15,4 @@
  */
 int pcs_sweep_collect(struct pcs_plan *plan, const struct pcs_sweep_options *options);
 
-/** The same for a folder that has only runs of earlier models, and so none of the @p plan. A table
- *  that their sweep has finished stays as it is. */
-int pcs_sweep_collect_earlier(const struct pcs_plan *plan, const struct pcs_sweep_options *options);
-
 #endif

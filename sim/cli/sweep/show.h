@@ -11,7 +11,7 @@
 int pcs_sweep_show_list(const struct pcs_plan *plan, bool has_states);
 
 /** --scenario ID */
-int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *folder, const char *id);
+int pcs_sweep_show_scenario(const struct pcs_plan *plan, const char *id);
 
 /** --dry-run: write scenarios/ID.yaml for each selected run, and print the command that runs it. */
 int pcs_sweep_show_commands(const struct pcs_plan *plan, const struct pcs_sweep_options *options);

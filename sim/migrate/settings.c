@@ -1,6 +1,7 @@
 #include "sim/migrate/settings.h"
 
 #include <fnmatch.h>
+#include <stdcountof.h>
 #include <stdlib.h>
 
 #include "platforms/simgrid/simgrid_options.h"
@@ -11,17 +12,32 @@
 #include "sim/migrate/rows.h"
 #include "sim/migrate/scenario.h"
 
+/* Release 1 omitted these, also if they were stated. */
+static bool was_omitted(const char *path, const char *value)
+{
+    static const struct {
+        const char *pattern, *value;
+    } keys[] = {{"collective.in_place", "false"},
+                {"gradients.lead_in", "0"},
+                {"workload.skip_times", "false"},
+                {"*.copies", "shifted"}};
+
+    for (size_t i = 0; i < countof(keys); i++) {
+        if (fnmatch(keys[i].pattern, path, 0) == 0 && strcmp(value, keys[i].value) == 0)
+            return true;
+    }
+    return false;
+}
+
 static bool is_ignored(const char *path, const char *value, const struct pcs_setting_rules *rules)
 {
-    if (strcmp(path, "format") == 0)
+    if (strcmp(path, "format") == 0 || (rules->is_of_release_1 && was_omitted(path, value)))
         return true;
     if (rules->is_stated(rules->sweep, path))
         return false;
     if (strcmp(path, "workload.compute_parts") == 0)
         return rules->shares_parts;
-    return rules->is_of_release_1 &&
-           (pcs_has_former_default(path) ||
-            (fnmatch("*.copies", path, 0) == 0 && strcmp(value, "shifted") == 0));
+    return rules->is_of_release_1 && pcs_has_former_default(path);
 }
 
 /* Earlier releases listed the full update, which needs no option today. */

@@ -85,7 +85,7 @@ char *pcs_migrate_setting(const char *scenario, const struct pcs_setting_rules *
         if (!is_ignored(path, value, rules))
             add_key(path, value, &lines);
     }
-    if (lines.items)
+    if (lines.items_n > 0)
         qsort(lines.items, (size_t)lines.items_n, sizeof *lines.items, compare_lines);
     for (int i = 0; i < lines.items_n; i++)
         pcs_string_add(&setting, "%s\n", lines.items[i]);

@@ -256,7 +256,8 @@ class Sweeps(Case):
             with self.subTest(sweep):
                 folder, rows = self.copy(sweep), stored_rows(sweep)
                 Path(folder, "results.csv").unlink()
-                self.assertCountEqual([row["unrecorded_keys"] for row in self.collect(sweep, folder)],
+                collected = self.collect(sweep, folder)
+                self.assertCountEqual([row["unrecorded_keys"] for row in collected],
                                       [row["run_id"] for row in rows])
                 self.assert_reports(folder, rows)
                 self.assertNotIn("unrecorded_keys", self.resume(sweep, folder)[0])

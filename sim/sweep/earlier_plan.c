@@ -36,9 +36,11 @@ static void list_run(void *context, const struct pcs_stored_run *run)
 {
     struct search *s = context;
     int known = s->ids.n;
+
+    if (pcs_stored_run_number(run->text, "network_revision") == PCS_MODEL_RELEASE)
+        return;
     const int i = pcs_dictionary_add_text(&s->ids, run->id);
     struct stored_run *stored = i == known ? PCS_PUSH(s->stored, known) : &s->stored[i];
-
     if (run->folder)
         snprintf(stored->folder, sizeof stored->folder, "%s", run->folder);
     if (run->exit_code == 0) {
@@ -47,8 +49,8 @@ static void list_run(void *context, const struct pcs_stored_run *run)
     }
 }
 
-/** @param text  a scenario or a cluster. @return its scenario, to free(); NULL unless it is whole
- */
+/** @param text  a scenario or a cluster
+ *  @return its scenario with that seed, to free(); NULL unless it is whole */
 static char *with_seed(const char *text, uint64_t seed)
 {
     const char *rest = text ? strstr(text, AFTER_SEED) : nullptr;

@@ -13,7 +13,7 @@ struct pcs_earlier_plan {
     struct pcs_plan plan; /**< today's, with the stored id and scenario of each run that is found */
     struct pcs_sweep sweep; /**< borrows from today's */
     size_t found;
-    size_t finished;      /**< runs in the folder, of any sweep */
+    size_t finished;      /**< runs of earlier models in the folder, of any sweep */
     bool lacks_scenarios; /**< the folder has a finished run without its scenario */
 };
 

@@ -46,7 +46,7 @@ workload:
   compute: {distribution: scale, factor: 2, of: {distribution: trace, file: draws.csv}}
 END
 call 0 workload scenario.yaml --of compute -o -
-says out '^E\[max of 5\],[^,]*,2,'
+says out '^slowest rank,[^,]*,2,'
 keeps draws.csv workload scenario.yaml --draws
 keeps histogram.csv workload '{distribution: empirical, file: histogram.csv, unit: 1s}' --histogram
 printf 'rank,step,seconds\n0,0,1\n0,1,2\n1,0,3\n1,1,4\n' > measured.csv

@@ -82,6 +82,7 @@ char *pcs_migrate_setting(const char *scenario, const struct pcs_setting_rules *
         const char *path = pcs_migrate_key_name(keys.items[i].path);
         const char *value = pcs_migrate_quorum_key(&keys, path);
         value = value ? value : keys.items[i].text;
+        value = rules->ignores_names && *value == '/' ? "/" : value;
         if (!is_ignored(path, value, rules))
             add_key(path, value, &lines);
     }

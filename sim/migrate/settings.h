@@ -10,6 +10,7 @@
 struct pcs_setting_rules {
     bool is_of_release_1; /**< the stored one is */
     bool shares_parts;    /**< the sweep gives all kinds the parts of one, which 2.0.0 did not do */
+    bool ignores_names;   /**< of data files */
     /** @return whether the sweep states a key, whose default then does not matter */
     bool (*is_stated)(const void *sweep, const char *path);
     const void *sweep;

@@ -24,10 +24,11 @@ struct search {
     struct stored_run {
         char folder[32]; /* or "" */
         uint64_t seed;
-        bool has_seed; /* The row of a failed run lacks it. */
-        int scenario;  /* or -1 */
-    } *stored;         /* numbered like the ids */
-    int *found;        /* for each planned run, the number of its id plus 1; or 0 */
+        bool has_seed;  /* The row of a failed run lacks it. */
+        int scenario;   /* or -1 */
+    } *stored;          /* numbered like the ids */
+    int *found;         /* for each planned run, the number of its id plus 1; or 0 */
+    bool ignores_names; /* of data files, which their digests then have to identify */
 };
 
 /* ---- what the folder holds ------------------------------------------------------------------- */
@@ -104,7 +105,7 @@ static int number_setting(const struct search *s, struct pcs_dictionary *setting
                           bool is_of_release_1)
 {
     const struct pcs_setting_rules rules = {is_of_release_1, s->plan->sweep->compute_parts > 0,
-                                            is_stated, s->plan};
+                                            s->ignores_names, is_stated, s->plan};
     [[gnu::cleanup(pcs_free)]] char *scenario = with_seed(text, 0);
     [[gnu::cleanup(pcs_free)]] char *setting = pcs_migrate_setting(scenario, &rules);
 
@@ -182,6 +183,8 @@ static void choose_run(void *context, const struct pcs_stored_run *stored)
 
     for (size_t i = 0; alias && i < alias->runs_n && (stored->data || alias->runs_n == 1); i++) {
         struct pcs_planned_run *run = alias->runs[i];
+        if (s->ignores_names && (s->found[run - s->plan->runs] || run->has_policy || !stored->data))
+            continue;
         if (stored->format == PCS_FORMAT_OF_SMPI && !s->plan->is_machine_forced)
             run->machine = PCS_ON_SMPI;
         if (!pcs_lookup_has_machine(run, stored) ||
@@ -232,9 +235,12 @@ static enum pcs_status find_runs(struct pcs_earlier_plan *earlier, const char *f
         for (int i = 0; i < s.ids.n; i++)
             earlier->finished += s.stored[i].has_seed;
         earlier->lacks_scenarios = !read_scenarios(&s);
-        add_aliases(&s, true);
-        add_aliases(&s, false);
-        status = pcs_sweep_folder_read(folder, choose_run, &s, error);
+        for (int pass = 0; status == PCS_OK && pass < 2; pass++) {
+            s.ignores_names = pass > 0; /* A file may have been renamed. */
+            add_aliases(&s, true);
+            add_aliases(&s, false);
+            status = pcs_sweep_folder_read(folder, choose_run, &s, error);
+        }
         earlier->found = rename_runs(&s);
     }
     pcs_dictionary_fini(&s.scenarios);

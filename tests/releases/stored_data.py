@@ -288,6 +288,16 @@ class Sweeps(Case):
                               text=True, capture_output=True)
         self.assertIn("2 runs are missing", done.stderr)
 
+    def test_collecting_finds_the_runs_on_a_renamed_file(self):
+        shutil.copytree("1.6.0", "renamed")
+        os.rename("renamed/data/noisy.csv", "renamed/data/loud.csv")
+        file = Path("renamed/traces-finished/sweep.yaml")
+        file.write_text(file.read_text().replace("noisy", "loud"))
+        Path(file.parent, "results.csv").unlink()
+        self.pcollsim("sweep", file.parent, "--collect")
+        self.assertEqual(*(cells(rows, ["run_id"]) for rows in (
+            read(file.parent / "results.csv"), whole_table("1.6.0/traces-finished"))))
+
     def test_an_old_id_gives_its_scenario(self):
         """An id is the start of the SHA-256 of the scenario, as its release has written it."""
         for sweep in self.sweeps:

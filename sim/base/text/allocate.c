@@ -5,19 +5,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "sim/base/text/array.h"
-#include "sim/base/text/error.h"
-
-/* Other threads may still be running, and a stream may need memory, so neither is touched. */
-[[noreturn]] void pcs_exit_without_memory(void)
-{
-    static const char message[] = "pcollsim: out of memory" PCS_MEMORY_REMEDY "\n";
-
-    (void)!write(STDERR_FILENO, message, sizeof message - 1);
-    _Exit(PCS_FAILED);
-}
 
 void *pcs_or_exit(void *memory)
 {

@@ -1,6 +1,6 @@
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.c *.cpp)
 pcs_add_library(pcs_analysis ${sources})
-target_link_libraries(pcs_analysis PUBLIC pcs_kinds pcs_text pcs_version GSL::gsl m
+target_link_libraries(pcs_analysis PUBLIC pcs_kinds pcs_scenario pcs_text pcs_version GSL::gsl m
   PRIVATE pcs_migrate pcs_platforms pcs_rules pcs_workloads PkgConfig::MD)
 
 # What is the same on all pages is a file to edit, and an array in the program.

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 void pcs_metrics_fini(struct pcs_metrics *metrics)
 {
@@ -21,19 +21,14 @@ static unsigned char hash_of(const char *name)
 void pcs_metrics_add(struct pcs_metrics *metrics, const char *name, const char *unit, double value,
                      struct pcs_interval interval)
 {
-    metrics->failed |= interval.failed;
     if (isnan(value))
         return;
-    if (PCS_GROW(metrics->items, metrics->items_n) < 0) {
-        metrics->failed = true;
-        return;
-    }
-    struct pcs_metric *metric = &metrics->items[metrics->items_n];
+    const int n = metrics->items_n;
+    struct pcs_metric *metric = PCS_PUSH(metrics->items, metrics->items_n);
     *metric = (struct pcs_metric){.unit = unit, .value = value, .interval = interval};
     memcpy(metric->name, name, strnlen(name, sizeof metric->name - 1));
-    if (metrics->items_n < (int)sizeof metrics->hashes)
-        metrics->hashes[metrics->items_n] = hash_of(metric->name);
-    metrics->items_n++;
+    if (n < (int)sizeof metrics->hashes)
+        metrics->hashes[n] = hash_of(metric->name);
 }
 
 void pcs_metrics_add_plain(struct pcs_metrics *metrics, const char *name, const char *unit,

@@ -29,7 +29,6 @@ struct pcs_metric {
 struct pcs_metrics {
     struct pcs_metric *items;
     int items_n;
-    bool failed; /**< there was no memory: a metric is missing */
     /** Hashes of the first names, with which a search avoids a cache miss for each item. */
     unsigned char hashes[48];
 };

@@ -133,12 +133,17 @@ double pcs_summary_goodput(const struct pcs_summary_row *row)
 }
 
 /* Every rank outside the last update of parameter servers has one gradient left over. */
-double pcs_summary_on_time_share(const struct pcs_summary_row *row)
+double pcs_summary_round_gradients(const struct pcs_summary_row *row)
 {
     const struct pcs_kind_row *kind = pcs_kind_find(row->kind);
     const bool has_servers = kind && kind->carrier == PCS_CARRIER_SERVERS;
 
-    return row->figures.active_mean / (row->ranks - (has_servers ? row->figures.left_over : 0));
+    return row->ranks - (has_servers ? row->figures.left_over : 0);
+}
+
+double pcs_summary_on_time_share(const struct pcs_summary_row *row)
+{
+    return row->figures.active_mean / pcs_summary_round_gradients(row);
 }
 
 int pcs_summary_csv(const struct pcs_summary_row *row, bool trains, FILE *out)

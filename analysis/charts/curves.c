@@ -5,7 +5,6 @@
 
 #include "analysis/measure/tally.h"
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 
 /* With more values than this, even the first key gets panels instead of lines. */
 #define SERIES_MAX 14
@@ -18,17 +17,14 @@
 static struct pcs_curve_point *point_at(struct pcs_curve *curve, size_t i,
                                         struct pcs_curve_point start)
 {
-    if (i == curve->points_n) {
-        if (PCS_GROW(curve->points, curve->points_n) < 0)
-            return NULL;
-        curve->points[curve->points_n++] = start;
-    }
+    if (i == curve->points_n)
+        *PCS_PUSH(curve->points, curve->points_n) = start;
     return &curve->points[i];
 }
 
 /* A run that has reached its target keeps its last time and loss, so that the mean curve ends at
  * the mean time to the target instead of following the slowest runs alone. */
-static int add_loss(struct pcs_curve *sum, const struct pcs_tally *tally)
+static void add_loss(struct pcs_curve *sum, const struct pcs_tally *tally)
 {
     const struct pcs_curve_point end_of_earlier =
         sum->points_n > 0 ? sum->points[sum->points_n - 1] : (struct pcs_curve_point){0, 0};
@@ -43,29 +39,23 @@ static int add_loss(struct pcs_curve *sum, const struct pcs_tally *tally)
                                            pcs_tally_at(tally, PCS_SERIES_LOSS, step)};
         }
         struct pcs_curve_point *point = point_at(sum, n++, end_of_earlier);
-        if (!point)
-            return -1;
         point->x += own.x;
         point->y += own.y;
     }
     sum->runs_n += n > 0;
-    return 0;
 }
 
-static int add_staleness(struct pcs_curve *sum, const struct pcs_tally *tally)
+static void add_staleness(struct pcs_curve *sum, const struct pcs_tally *tally)
 {
     if (!(tally->taken > 0))
-        return 0;
+        return;
     const size_t greatest = (size_t)fmin(tally->figures.staleness_max, tally->steps);
     for (size_t rounds = 0; rounds <= greatest; rounds++) {
         struct pcs_curve_point *point =
             point_at(sum, rounds, (struct pcs_curve_point){(double)rounds, 0});
-        if (!point)
-            return -1;
         point->y += pcs_summary_gradients(tally->summary, rounds, rounds);
     }
     sum->runs_n++;
-    return 0;
 }
 
 /** A point is left out if it is near the previous one, on linear and on logarithmic axes. */
@@ -98,19 +88,18 @@ static int add_run(struct pcs_curves *curves, int group, const struct pcs_run *r
 {
     struct pcs_curve *sums = curves->of_group[group];
     const double steps_before = durations->count;
-    struct pcs_tally tally;
-    int rc =
-        pcs_tally_read_durations(run, run->warmup, run->has_gaps ? NULL : durations, &tally, error);
+    [[gnu::cleanup(pcs_tally_fini)]] struct pcs_tally tally;
 
-    if (rc == 0 && (add_loss(&sums[PCS_CURVE_LOSS], &tally) < 0 ||
-                    add_staleness(&sums[PCS_CURVE_STALENESS], &tally) < 0))
-        rc = pcs_error_memory(error, NULL);
-    if (rc == 0 && durations->count > steps_before) {
+    if (pcs_tally_read_durations(run, run->warmup, run->has_gaps ? NULL : durations, &tally,
+                                 error) < 0)
+        return -1;
+    add_loss(&sums[PCS_CURVE_LOSS], &tally);
+    add_staleness(&sums[PCS_CURVE_STALENESS], &tally);
+    if (durations->count > steps_before) {
         sums[PCS_CURVE_STEP_TIME].runs_n++;
-        rc = pcs_step_parts_add(&curves->parts[group], &tally, error);
+        pcs_step_parts_add(&curves->parts[group], &tally);
     }
-    pcs_tally_fini(&tally);
-    return rc;
+    return 0;
 }
 
 /* The curve ends where a run has diverged. */

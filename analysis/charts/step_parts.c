@@ -64,8 +64,7 @@ static struct pcs_rank_times sum_over_ranks(const struct pcs_tally *tally)
     return sum;
 }
 
-int pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tally,
-                       struct pcs_error *error)
+void pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tally)
 {
     const struct pcs_rank_times all = sum_over_ranks(tally);
     const double rounding_s = ROUNDING * all.total_s;
@@ -75,12 +74,10 @@ int pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tal
 
     if (times_s[PCS_STEP_OTHER] < -rounding_s) {
         parts->has_overlap = true;
-        return 0;
+        return;
     }
     if (pcs_runs_have_sparse(tally->run, 1)) {
-        const double calls = read_phases(tally, times_s, error);
-        if (calls < 0 && error->failure == PCS_FAILURE_MEMORY)
-            return -1;
+        const double calls = read_phases(tally, times_s, &(struct pcs_error){});
         parts->lacks_phases |= calls != all.steps || times_s[PCS_STEP_WAIT] < -rounding_s;
     }
     if (parts->lacks_phases) {
@@ -92,5 +89,4 @@ int pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tal
             parts->sums_s[part] += times_s[part] / all.steps;
     }
     parts->runs_n++;
-    return 0;
 }

@@ -25,9 +25,7 @@ struct pcs_step_parts {
     bool has_overlap;  /**< a run was left out, because its parts are longer than its steps */
 };
 
-/** Add a run that has all its steps, and measured ones among them. Blocks.
- *  @return 0, or -1 with the error filled */
-int pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tally,
-                       struct pcs_error *error);
+/** Add a run that has all its steps, and measured ones among them. Blocks. */
+void pcs_step_parts_add(struct pcs_step_parts *parts, const struct pcs_tally *tally);
 
 #endif

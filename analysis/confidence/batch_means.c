@@ -9,6 +9,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "analysis/confidence/interval.h"
+#include "sim/base/text/allocate.h"
 
 /* A batch is this many times the steps that are worth one independent step. */
 #define BATCH_LENGTHS 9.0
@@ -54,12 +55,10 @@ static double mean_of(const double *sums, const double *counts, size_t first, si
 
 struct pcs_interval pcs_interval_batch_means(const double *sums, const double *counts, size_t n)
 {
-    double *values = malloc((n + 1) * sizeof *values);
+    double *values = PCS_NEW(double, n);
     double batches[PCS_BATCHES], half = (double)NAN;
     size_t kept = 0;
 
-    if (!values)
-        return pcs_interval_failed();
     for (size_t t = 0; t < n; t++) {
         values[kept] = mean_of(sums, counts, t, t + 1);
         if (!isnan(values[kept]))

@@ -15,6 +15,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "analysis/confidence/interval.h"
+#include "sim/base/text/allocate.h"
 
 #define CUTS (PCS_BATCHES - 1)
 
@@ -58,11 +59,9 @@ struct pcs_interval pcs_interval_speed(enum pcs_centre average, double steps_per
                                        const double (*times_s)[PCS_BATCHES], int ranks,
                                        size_t steps)
 {
-    double *speeds = malloc((size_t)ranks * sizeof *speeds);
+    double *speeds = PCS_NEW(double, ranks);
     double squares = 0;
 
-    if (!speeds)
-        return pcs_interval_failed();
     for (int cut = 0; cut < CUTS; cut++)
         squares += pow((step_time(average, times_s, ranks, steps, cut, false, speeds) -
                         step_time(average, times_s, ranks, steps, cut, true, speeds)) /

@@ -109,7 +109,7 @@ struct pcs_interval pcs_interval_seeds(const double *values, size_t n,
                                        struct pcs_resamples *resamples)
 {
     struct pcs_resamples own = {0};
-    struct pcs_interval interval = {.failed = false};
+    struct pcs_interval interval = {};
 
     if (n < 2)
         return pcs_interval_none("one run: no interval");

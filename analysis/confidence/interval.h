@@ -10,7 +10,6 @@
 struct pcs_interval {
     double low, high; /**< NAN when there is none: the method says why */
     char method[103]; /**< holds no comma */
-    bool failed;      /**< there was no memory to find it */
 };
 
 /** No interval. @param why holds no comma */
@@ -18,14 +17,6 @@ struct pcs_interval pcs_interval_none(const char *why);
 
 /** Append a text without a comma to the method. */
 void pcs_interval_qualify(struct pcs_interval *interval, const char *text);
-
-static inline struct pcs_interval pcs_interval_failed(void)
-{
-    struct pcs_interval interval = pcs_interval_none("out of memory");
-
-    interval.failed = true;
-    return interval;
-}
 
 /** @return the two-sided quantile of Student's t: 1.96 for many degrees of freedom */
 double pcs_student(double degrees);

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/results/run_servers.h"
-#include "analysis/results/scenario_values.h"
 
 /* So many links are shown whatever their class. */
 #define BUSIEST_LINKS 3
@@ -162,8 +161,7 @@ static int read_scenario(struct reading *r)
     if (rc == 0)
         rc = pcs_yaml_count(&scenario, "warmup", 0, INT_MAX, &r->warmup, r->error);
     if (rc == 0)
-        rc = pcs_run_flag(&(struct pcs_run){.scenario = scenario}, "output.messages") ==
-             PCS_TRUTH_YES;
+        rc = strcmp(pcs_yaml_text(&scenario, "output.messages", ""), "true") == 0;
     pcs_yaml_keys_fini(&scenario);
     return rc;
 }

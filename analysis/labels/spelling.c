@@ -1,49 +1,26 @@
 #include "analysis/labels/spelling.h"
 
 #include <fnmatch.h>
-#include <stdcountof.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/yaml/yaml.h"
+#include "sim/scenario/keys/key.h"
 
 /* ---- keys ------------------------------------------------------------------------------------ */
 
-/* As with --by, the keys of `collective` stand without their section. The patterns also match some
-   counts and fixed words, which have only one spelling. tests/analysis/spelling.c checks them
-   against the table of keys. */
-static const char *const quantity_keys[] = {"arrivals",
-                                            "bucket_bytes",
-                                            "bytes",
-                                            "candidates",
-                                            "density",
-                                            "drawn",
-                                            "grace",
-                                            "outer.*",
-                                            "costs.*",
-                                            "gradients.*",
-                                            "train.*",
-                                            "platform.*_bandwidth",
-                                            "platform.background_*",
-                                            "platform.between*",
-                                            "platform.inside*",
-                                            "platform.message_delay*",
-                                            "platform.reduced_to",
-                                            "platform.slow_factor",
-                                            "workload.backward_share",
-                                            "workload.compute*",
-                                            "workload.delay*"};
-
-bool pcs_key_holds_quantity(const char *key)
+/* As with --by, the keys of `collective` may stand without their section. */
+bool pcs_key_holds_quantity(const char *path)
 {
-    if (fnmatch("collective.*", key, 0) == 0)
-        key += strlen("collective.");
-    for (size_t i = 0; i < countof(quantity_keys); i++) {
-        if (fnmatch(quantity_keys[i], key, 0) == 0)
-            return fnmatch("*file", key, 0) != 0;
-    }
-    return false;
+    const struct pcs_key *key = pcs_key_containing(path);
+
+    key = key ? key : pcs_key_containing(pcs_path("collective.%s", path).text);
+    if (!key || fnmatch("*.file", path, 0) == 0)
+        return false;
+    return key->type->number || key->type == &pcs_key_bytes || key->type == &pcs_key_amount ||
+           key->type == &pcs_key_times || key->type->tree == PCS_NODE_MAPPING;
 }
 
 /** @return whether a member that is no quantity has the word */

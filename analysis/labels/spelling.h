@@ -9,7 +9,7 @@
 #include "sim/base/text/growing_string.h"
 
 /** @return whether a key holds a time, a size, a rate, a share or a real number */
-bool pcs_key_holds_quantity(const char *key);
+bool pcs_key_holds_quantity(const char *path);
 
 /** @return whether a text has a time below 100 us in its stored spelling, such as "1e-05s" */
 bool pcs_label_has_small_time(const char *text);

@@ -8,6 +8,7 @@
 #include <gsl/gsl_sf_gamma.h>
 
 #include "analysis/measure/trace_metrics.h"
+#include "analysis/results/run_scenario.h"
 
 /* The usual least expected count of a class in Pearson's test. */
 #define EXPECTED_MIN 5.0
@@ -15,6 +16,25 @@
 #define PROBABILITY_LISTED_MIN 1e-6
 
 /* ---- arrivals ----------------------------------------------------------------------------- */
+
+/** A round starts when `arrivals` of `drawn` ranks have called. */
+struct quorum {
+    int drawn, arrivals;
+};
+
+/** @return zeros if something else also decides when a round starts, or if that is unknown */
+static struct quorum quorum_of(const struct pcs_run *run)
+{
+    const struct pcs_scenario *s = pcs_run_values(run);
+    const struct pcs_collective_spec *c = &s->collective;
+    const struct quorum quorum = {pcs_drawn_n(s), pcs_arrivals_n(s)};
+
+    if (c->grace_s > 0 || c->policy || c->next_step == PCS_NEXT_STEP_NEWEST ||
+        pcs_kind_has_groups(c->kind) || pcs_kind_has_servers(c->kind) || !run->has_folder ||
+        quorum.arrivals < 1 || quorum.arrivals > quorum.drawn || quorum.drawn > run->summary.ranks)
+        return (struct quorum){};
+    return quorum;
+}
 
 static double log_choose(int n, int k)
 {
@@ -25,7 +45,8 @@ static double log_choose(int n, int k)
  * and m - k arrive after it. */
 double pcs_arrival_probability(const struct pcs_run *run, int arrived)
 {
-    const int ranks = run->summary.ranks, m = run->drawn, k = run->arrivals;
+    const struct quorum quorum = quorum_of(run);
+    const int ranks = run->summary.ranks, m = quorum.drawn, k = quorum.arrivals;
 
     if (m == 0)
         return NAN;
@@ -84,7 +105,8 @@ static void add_closed_form(const struct pcs_tally *tally, struct pcs_metrics *m
     char method[64];
 
     pcs_metrics_add_plain(metrics, "arrived_expected", "ranks",
-                          run->arrivals * (run->summary.ranks + 1.0) / (run->drawn + 1.0),
+                          quorum_of(run).arrivals * (run->summary.ranks + 1.0) /
+                              (quorum_of(run).drawn + 1.0),
                           "closed form of the kind", PCS_POOLING_COMMON);
     pcs_metrics_add_plain(metrics, "arrived_impossible", "1", test.impossible / rounds,
                           "share of rounds", PCS_POOLING_MEAN);
@@ -130,7 +152,7 @@ void pcs_add_round_metrics(const struct pcs_tally *tally, struct pcs_metrics *me
     if (pcs_run_has_all_steps(run))
         pcs_metrics_add(metrics, "arrived_mean", "ranks", pcs_tally_mean(tally, PCS_SERIES_ARRIVED),
                         pcs_tally_interval(tally, PCS_SERIES_ARRIVED));
-    if (run->drawn > 0 && tested_rounds(tally) > 0)
+    if (quorum_of(run).drawn > 0 && tested_rounds(tally) > 0)
         add_closed_form(tally, metrics);
     pcs_metrics_add(metrics, "fresh_mean", "ranks", pcs_tally_mean(tally, PCS_SERIES_FRESH),
                     pcs_tally_interval(tally, PCS_SERIES_FRESH));

@@ -53,7 +53,6 @@ struct pcs_tally {
         size_t n;
     } latencies[PCS_BATCHES];             /**< of the steps in each batch */
     struct pcs_time_histogram *durations; /**< borrowed, or NULL */
-    bool is_out_of_memory;
 };
 
 /** Read the traces that @p run has. The tally must be released whatever the result.
@@ -75,8 +74,7 @@ double pcs_tally_at(const struct pcs_tally *tally, enum pcs_series_name name, ui
 double pcs_tally_mean(const struct pcs_tally *tally, enum pcs_series_name name);
 struct pcs_interval pcs_tally_interval(const struct pcs_tally *tally, enum pcs_series_name name);
 
-/** @return the mean latency of each of the @p n measured steps that have one, to free(); NULL when
- *  out of memory */
+/** @return the mean latency of each of the @p n measured steps that have one, to free() */
 double *pcs_tally_step_latencies(const struct pcs_tally *tally, size_t *n);
 
 #endif

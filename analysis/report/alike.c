@@ -8,7 +8,7 @@
 static const struct pcs_yaml_key *
 skip_other_keys(const struct pcs_run *run, const struct pcs_yaml_key *key, pcs_key_filter *counts)
 {
-    for (; key < run->scenario.items + run->scenario.items_n; key++) {
+    for (; key < run->cells.items + run->cells.items_n; key++) {
         if (pcs_run_is_setting(run, key->path) && counts(run, key->path))
             return key;
     }
@@ -18,8 +18,8 @@ skip_other_keys(const struct pcs_run *run, const struct pcs_yaml_key *key, pcs_k
 /* Scenarios have their keys in one order. */
 bool pcs_runs_are_alike(const struct pcs_run *a, const struct pcs_run *b, pcs_key_filter *counts)
 {
-    const struct pcs_yaml_key *one = skip_other_keys(a, a->scenario.items, counts);
-    const struct pcs_yaml_key *other = skip_other_keys(b, b->scenario.items, counts);
+    const struct pcs_yaml_key *one = skip_other_keys(a, a->cells.items, counts);
+    const struct pcs_yaml_key *other = skip_other_keys(b, b->cells.items, counts);
 
     while (one && other && strcmp(one->path, other->path) == 0 &&
            strcmp(one->text, other->text) == 0) {
@@ -62,10 +62,10 @@ static void add_keys(struct pcs_string *signature, const struct pcs_run *run,
                      pcs_key_filter *counts)
 {
     [[gnu::cleanup(pcs_free)]] struct pcs_yaml_key *keys =
-        PCS_NEW(struct pcs_yaml_key, run->scenario.items_n);
+        PCS_NEW(struct pcs_yaml_key, run->cells.items_n);
     size_t n = 0;
 
-    for (const struct pcs_yaml_key *key = skip_other_keys(run, run->scenario.items, counts); key;
+    for (const struct pcs_yaml_key *key = skip_other_keys(run, run->cells.items, counts); key;
          key = skip_other_keys(run, key + 1, counts))
         keys[n++] = *key;
     qsort(keys, n, sizeof *keys, compare_paths);
@@ -91,8 +91,6 @@ void pcs_report_groups_add(struct pcs_report_groups *groups, int number, int run
     while (!groups->items || number >= groups->n)
         PCS_PUSH(groups->items, groups->n);
     struct pcs_report_group *group = &groups->items[number];
-    if (group->members_n == 0)
-        group->first_added = run;
     *PCS_PUSH(group->members, group->members_n) = run;
 }
 
@@ -117,4 +115,24 @@ void pcs_report_groups_fini(struct pcs_report_groups groups)
         pcs_string_fini(&groups.items[i].note);
     }
     free(groups.items);
+}
+
+struct pcs_report_common pcs_report_common(const struct pcs_report *report,
+                                           const struct pcs_report_group *group)
+{
+    const int *members = group ? group->members : NULL;
+    const int n = group ? group->members_n : report->runs_n;
+    const struct pcs_summary_row *first = &report->runs[members ? members[0] : 0].summary;
+    struct pcs_report_common common = {first->name, first->kind, &first->seed, first->ranks,
+                                       first->bytes};
+
+    for (int i = 1; i < n; i++) {
+        const struct pcs_summary_row *other = &report->runs[members ? members[i] : i].summary;
+        common.name = strcmp(other->name, common.name) == 0 ? common.name : "";
+        common.kind = strcmp(other->kind, common.kind) == 0 ? common.kind : "";
+        common.seed = other->seed == first->seed ? common.seed : NULL;
+        common.ranks = other->ranks == common.ranks ? common.ranks : 0;
+        common.bytes = other->bytes == common.bytes ? common.bytes : 0;
+    }
+    return common;
 }

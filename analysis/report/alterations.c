@@ -1,6 +1,6 @@
 #include "analysis/report/alterations.h"
 
-#include "analysis/results/scenario_values.h"
+#include "analysis/results/run_scenario.h"
 #include "sim/kinds/baselines.h"
 
 static bool can_be_altered(const struct pcs_run *run)

@@ -2,19 +2,20 @@
  * The rows that a report's verdict ranks. In each case, they compare every other setting with the
  * reference, which is the fastest valid plain baseline.
  */
+#include <sys/param.h>
+
 #include "analysis/report/alterations.h"
 #include "analysis/report/cases.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_scenario.h"
 #include "analysis/results/run_servers.h"
-#include "analysis/results/scenario_values.h"
 #include "sim/base/text/allocate.h"
 
 /* A target loss ends each seed after another number of steps. */
 static uint32_t planned_steps(const struct pcs_run *run)
 {
-    return (uint32_t)fmin(fmax(pcs_run_number(run, "steps"), pcs_run_stated_steps(run)),
-                          UINT32_MAX);
+    return MAX(pcs_run_values(run)->steps, pcs_run_stated_steps(run));
 }
 
 static bool has_remark(const struct pcs_report *report, const struct pcs_report_group *group,

@@ -89,8 +89,6 @@ static void fit(struct pcs_report *report, struct pcs_report_group *group, doubl
     if (points.sizes < SIZES_MIN)
         return;
     add_line(&points, &group->metrics);
-    if (group->metrics.failed)
-        pcs_exit_without_memory();
     *PCS_PUSH(report->fits, report->fits_n) = *group;
     *group = (struct pcs_report_group){.members = NULL};
 }

@@ -148,8 +148,6 @@ void pcs_report_pool(struct pcs_report *report, struct pcs_report_group *group)
     }
     pool_target(report, group, values);
     pool_arrival_tests(report, group, values);
-    if (group->metrics.failed)
-        pcs_exit_without_memory();
 }
 
 double pcs_report_mean_steps(const struct pcs_report *report, const struct pcs_report_group *group)

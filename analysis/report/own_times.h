@@ -16,8 +16,8 @@ struct pcs_own_table {
     struct pcs_work_origin origin;
 };
 
-/** Fill `own` and `own_mean` of a measured recording. @return 0, or -1 when out of memory */
-int pcs_own_times_measure(struct pcs_run *run);
+/** Fill `own` and `own_mean` of a measured recording. */
+void pcs_own_times_measure(struct pcs_run *run);
 
 /** @return whether two recordings may be repetitions of one workload */
 bool pcs_own_times_are_same(const struct pcs_run *a, const struct pcs_run *b);

@@ -15,10 +15,8 @@
 /**
  * Name the platforms, tell workloads apart and number the repetitions, after the runs have been
  * measured. The number of a repetition takes the place of the seed.
- *
- * @return 0, or -1 when out of memory
  */
-int pcs_report_identify_recordings(struct pcs_report *report);
+void pcs_report_identify_recordings(struct pcs_report *report);
 
 /** Say what the report's recordings show of their programs, and what they cannot tell. */
 void pcs_report_note_recordings(const struct pcs_report *report, struct pcs_words *decisive,

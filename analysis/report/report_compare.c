@@ -131,6 +131,4 @@ void pcs_report_compare(struct pcs_report *report, struct pcs_report_group *grou
     free(pairs.own);
     free(pairs.other);
     free(pairs.ratios);
-    if (group->metrics.failed)
-        pcs_exit_without_memory();
 }

@@ -1,12 +1,12 @@
 #include "analysis/results/earlier_release.h"
 
-#include "analysis/results/manifest.h"
-#include "analysis/results/run.h"
+#include "analysis/results/run_scenario.h"
 #include "sim/base/system/path.h"
 #include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
 #include "sim/migrate/rows.h"
 #include "sim/migrate/scenario.h"
+#include "sim/scenario/manifest.h"
 
 /* Without its manifest, a stored scenario shows only that it is older than today's format. */
 static bool has_older_scenario(const char *folder)
@@ -45,15 +45,24 @@ int pcs_run_model_release(const struct pcs_run *run)
 
 uint32_t pcs_run_first_limited_step(const struct pcs_run *run)
 {
-    return run->has_auto_limit && run->release < PCS_FIRST_EARLY_LIMIT_RELEASE &&
+    return pcs_run_values(run)->compute_limit_s == PCS_LIMIT_AUTO &&
+                   run->release < PCS_FIRST_EARLY_LIMIT_RELEASE &&
                    run->summary.network_revision < PCS_FIRST_EARLY_LIMIT_RELEASE
                ? PCS_LIMIT_WARMUP
                : 0;
 }
 
-const char *pcs_run_renamed_key(const struct pcs_run *run, const char *path)
+const char *pcs_report_key(const struct pcs_run *run, const char *key)
 {
-    return pcs_migrate_quorum_key(&run->scenario, path);
+    const char *text = pcs_yaml_text(&run->cells, key, NULL);
+    char path[128];
+
+    if (text)
+        return text;
+    const char *section = strstr(key, "collective.") == key ? "" : "collective.";
+    if (snprintf(path, sizeof path, "%s%s", section, key) >= (int)sizeof path)
+        return NULL; /* No key of that section is so long. */
+    return pcs_yaml_text(&run->cells, path, pcs_migrate_quorum_key(&run->cells, path));
 }
 
 bool pcs_run_has_former_metrics(const struct pcs_run *run)

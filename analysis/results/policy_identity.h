@@ -5,8 +5,8 @@
 #ifndef PCS_ANALYSIS_POLICY_IDENTITY_H
 #define PCS_ANALYSIS_POLICY_IDENTITY_H
 
-#include "analysis/results/manifest.h"
 #include "sim/base/version/stored_format.h"
+#include "sim/scenario/manifest.h"
 
 #define PCS_POLICY_KEY "collective.policy"
 #define PCS_NO_POLICY "none"

@@ -2,7 +2,7 @@
 
 #include <stdlib.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 int pcs_round_table_read(const struct pcs_run *run, struct pcs_round_table *table,
                          struct pcs_error *error)
@@ -14,12 +14,8 @@ int pcs_round_table_read(const struct pcs_run *run, struct pcs_round_table *tabl
     if (!run->has_rounds)
         return 0;
     int rc = pcs_run_rounds_open(run, &trace, error);
-    while (rc >= 0 && (rc = pcs_run_next_round(&trace, &row)) > 0) {
-        if (PCS_GROW(table->items, table->n) < 0)
-            rc = pcs_error_memory(error, run->path);
-        else
-            table->items[table->n++] = (struct pcs_round_entry){.row = row};
-    }
+    while (rc >= 0 && (rc = pcs_run_next_round(&trace, &row)) > 0)
+        PCS_PUSH(table->items, table->n)->row = row;
     pcs_run_trace_close(&trace);
     return rc;
 }

@@ -11,10 +11,10 @@
 #include "analysis/results/run_folder.h"
 #include "analysis/results/run_policy.h"
 #include "analysis/results/run_recording.h"
+#include "analysis/results/run_scenario.h"
 #include "analysis/results/run_servers.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
-#include "analysis/results/scenario_values.h"
 #include "platforms/platform.h"
 #include "sim/base/csv/csv_cell.h"
 #include "sim/base/system/stream.h"
@@ -24,9 +24,9 @@
 void pcs_run_fini(struct pcs_run *run)
 {
     pcs_metrics_fini(&run->metrics);
-    pcs_yaml_keys_fini(&run->scenario);
-    pcs_shared_keys_release(run->stored);
-    pcs_shared_keys_release(run->planned);
+    pcs_yaml_keys_fini(&run->cells);
+    pcs_run_scenario_release(run->scenario);
+    pcs_run_scenario_release(run->planned);
     pcs_yaml_keys_fini(&run->expanded);
     pcs_yaml_keys_fini(&run->defaults);
     free(run->stated);
@@ -36,11 +36,6 @@ void pcs_run_fini(struct pcs_run *run)
     free(run->network);
     free(run->loaded);
     pcs_run_recording_destroy(run->recording);
-}
-
-bool pcs_run_is_pipelined(const struct pcs_run *run)
-{
-    return pcs_run_is_of_kind(run, PCS_KIND_PIPE_SGD);
 }
 
 /* ---- the folder of a row ------------------------------------------------------------------ */
@@ -60,21 +55,13 @@ static int read_steps_made(struct pcs_run *run, struct pcs_error *error)
     return rc;
 }
 
-static void renew_stored(struct pcs_run *run)
-{
-    pcs_shared_keys_release(run->stored);
-    run->stored = pcs_shared_keys_create();
-}
-
 int pcs_run_attach_scenario(struct pcs_run *run, const char *folder, struct pcs_error *error)
 {
-    renew_stored(run);
-    if (pcs_yaml_keys_read(pcs_path("%s/" PCS_SCENARIO_YAML, folder).text, &run->stored->keys,
-                           error) < 0)
+    if (pcs_run_read_scenario(run, folder, error) < 0)
         return -1;
     const char *label = pcs_run_policy_label(run);
     if (label)
-        pcs_yaml_keys_set(&run->scenario, PCS_POLICY_KEY, label);
+        pcs_yaml_keys_set(&run->cells, PCS_POLICY_KEY, label);
     return 0;
 }
 
@@ -82,15 +69,15 @@ int pcs_run_attach_folder(struct pcs_run *run, const char *folder, struct pcs_er
 {
     free(run->path);
     run->path = pcs_text_copy(folder);
-    renew_stored(run);
-    const int rc = pcs_run_read_folder(run, &run->stored->keys, true, error);
-    pcs_run_count_folder_rounds(run);
+    const int rc = pcs_run_read_folder(run, true, error);
+    run->warmup = pcs_run_rounds_of_steps(run, run->warmup);
     /* The row stays valid when traces are deleted. */
     if (!pcs_result_has_file(run->path, PCS_ROUNDS_CSV))
         run->has_rounds = false;
     if (!run->has_rounds || !pcs_result_has_file(run->path, PCS_STEPS_CSV))
         run->has_steps = false;
-    if (rc == 0 && run->has_rounds && run->target_loss > 0 && !run->has_steps_as_outcome)
+    if (rc == 0 && run->has_rounds && pcs_run_values(run)->train.target_loss > 0 &&
+        !run->has_steps_as_outcome)
         return read_steps_made(run, error);
     return rc;
 }
@@ -115,15 +102,15 @@ static bool names_model(const char *text)
  *  instead of a preset only if it has replaced the preset's. */
 static void mark_other_model(struct pcs_run *run)
 {
-    const char *preset = run->table ? pcs_run_word(run, "platform.preset") : NULL;
-    const char *section = run->table ? pcs_run_word(run, "platform") : NULL;
+    const char *preset = run->table ? pcs_run_cell(run, "platform.preset") : NULL;
+    const char *section = run->table ? pcs_run_cell(run, "platform") : NULL;
     const char *network = run->summary.network;
 
     if (!preset && section && *section != '{')
         preset = section;
     run->has_other_model = preset && network && !names_model(preset) && names_model(network);
     if (run->has_other_model)
-        pcs_yaml_keys_set(&run->scenario, "platform.model", network);
+        pcs_yaml_keys_set(&run->cells, "platform.model", network);
 }
 
 /** Take a row of results.csv, in which the keys that a sweep varies stand first, or of summary.csv.
@@ -137,7 +124,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     } others[] = {{"name", "name", true},    {"kind", "collective.kind", true},
                   {"ranks", "ranks", true},  {"seed", "seed", true},
                   {"steps", "steps", false}, {"bytes", "collective.bytes", false}};
-    struct pcs_yaml_keys *keys = &run->scenario;
+    struct pcs_yaml_keys *keys = &run->cells;
 
     if (pcs_saved_cells_restore(csv, columns) < 0 || pcs_rows_take(csv, columns, &run->summary) < 0)
         return -1;
@@ -179,7 +166,7 @@ static int take_row(struct pcs_run *run, const struct pcs_csv_reader *csv,
     run->summary.caveats = run->summary.network = NULL;
     run->has_server_steps = run->summary.metrics_revision == PCS_REVISION_OF_SERVER_STEPS;
     run->summary.steps = pcs_run_rounds_of_steps(run, run->summary.steps);
-    pcs_run_count_folder_rounds(run);
+    run->warmup = pcs_run_rounds_of_steps(run, run->warmup);
     run->has_steps_as_outcome =
         run->table && !isnan(run->summary.figures.training.loss) &&
         pcs_csv_reader_find(csv, "steps") > pcs_csv_reader_find(csv, "run_id");
@@ -220,7 +207,7 @@ static int read_summaries(const struct input *input, struct pcs_csv_reader *csv,
             return pcs_csv_reader_refuse_start(csv, "a second row, expected one");
         struct pcs_run *run = append_run(input);
         if (input->is_folder)
-            rc = pcs_run_read_folder(run, &run->scenario, input->is_partial_good, input->error);
+            rc = pcs_run_read_folder(run, input->is_partial_good, input->error);
         else
             run->table = pcs_text_copy(input->path);
         rc = rc < 0 ? -1 : take_row(run, csv, columns, rows.keys_end);

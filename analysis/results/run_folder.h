@@ -14,14 +14,15 @@ void pcs_run_set_machine(struct pcs_run *run, const char *machine);
 bool pcs_run_folder_is_readable(const char *folder, struct pcs_error *error);
 
 /**
- * Read both files from the run's `path`.
+ * Read both files from the run's `path`. Unless the run is a row, the keys become its cells.
  *
- * @param scenario         receives the keys; it must be the run's `scenario` or its `stored` keys
  * @param is_partial_good  accept a run that has not finished
  * @return 0 or -1
  */
-int pcs_run_read_folder(struct pcs_run *run, struct pcs_yaml_keys *scenario, bool is_partial_good,
-                        struct pcs_error *error);
+int pcs_run_read_folder(struct pcs_run *run, bool is_partial_good, struct pcs_error *error);
+
+/** Read only the scenario in @p folder, for a row. @return 0 or -1 */
+int pcs_run_read_scenario(struct pcs_run *run, const char *folder, struct pcs_error *error);
 
 /** Read a run that stopped before it wrote summary.csv, as far as its traces go. @return 0 or -1 */
 int pcs_run_read_without_summary(struct pcs_run *run, struct pcs_error *error);

@@ -2,11 +2,10 @@
 
 #include <sys/param.h>
 
-#include "analysis/results/scenario_values.h"
+#include "analysis/results/run_scenario.h"
 #include "sim/kinds/kinds.h"
 
-/* A row of results.csv may not tell `arrivals`, but every rank outside the last update has one
-   gradient left over. */
+/* A row of results.csv may not tell `arrivals`, but the figures of a complete run do. */
 int pcs_run_update_gradients(const struct pcs_run *run)
 {
     const struct pcs_summary_row *row = &run->summary;
@@ -15,8 +14,8 @@ int pcs_run_update_gradients(const struct pcs_run *run)
     if (!pcs_run_is_of_kind(run, PCS_KIND_PARAMETER_SERVER))
         return 0;
     if (!run->loaded && left_over >= 0 && left_over < row->ranks)
-        return row->ranks - (int)left_over;
-    const int stated = pcs_run_amount(run, "collective.arrivals", "1", row->ranks);
+        return (int)pcs_summary_round_gradients(row);
+    const int stated = pcs_amount_of(&pcs_run_values(run)->collective.arrivals, row->ranks);
     return stated > 0 && stated <= row->ranks ? stated : 1;
 }
 
@@ -43,10 +42,11 @@ uint32_t pcs_run_steps_of_rounds(const struct pcs_run *run, uint32_t rounds)
     return gradients > 0 ? pcs_steps_in_updates(rounds, run->summary.ranks, gradients) : rounds;
 }
 
-void pcs_run_count_folder_rounds(struct pcs_run *run)
+double pcs_run_warmup(const struct pcs_run *run)
 {
-    run->warmup = pcs_run_rounds_of_steps(run, run->warmup);
-    run->planned_steps = pcs_run_rounds_of_steps(run, run->planned_steps);
+    if (run->has_folder || run->has_steps)
+        return pcs_run_steps_of_rounds(run, run->warmup);
+    return pcs_run_states(run, "warmup") ? pcs_run_values(run)->warmup : (double)NAN;
 }
 
 bool pcs_key_counts_updates(const char *path)

@@ -33,8 +33,8 @@ static inline double pcs_run_gradients_per_rank(const struct pcs_run *run)
     return pcs_run_stated_steps(run) * pcs_run_key_share(run);
 }
 
-/** Convert the fields that pcs_run_read_folder() has set. */
-void pcs_run_count_folder_rounds(struct pcs_run *run);
+/** @return the steps that the run's figures leave out; NAN if that is unknown */
+double pcs_run_warmup(const struct pcs_run *run);
 
 /** @return the gradients per rank up to the run's end. If a sweep varies the steps, a row does not
  *  tell after how many its target loss ended it. */

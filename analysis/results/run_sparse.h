@@ -10,8 +10,7 @@
 bool pcs_runs_have_sparse(const struct pcs_run *runs, int n);
 
 /** If the run's sparse.csv has all steps, fill in the words that its figures lack, and judge the
- *  caveat `density` anew for its warm-up. Without a readable file, what was stored stands. Blocks.
- *  @return 0, or -1 when out of memory */
-int pcs_run_read_sparse(struct pcs_run *run, struct pcs_error *error);
+ *  caveat `density` anew for its warm-up. Without a readable file, what was stored stands. */
+void pcs_run_read_sparse(struct pcs_run *run);
 
 #endif

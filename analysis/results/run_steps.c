@@ -9,7 +9,7 @@
 
 #include "analysis/results/run.h"
 #include "analysis/results/run_servers.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* Arrays are sized by the largest numbers in the file. Larger ones indicate a damaged file. */
 #define RANKS_MAX (1 << 20)
@@ -60,9 +60,7 @@ static int load_rows(struct pcs_run *run, struct pcs_csv_reader *csv)
             check_below(csv, "bucket", row.bucket, has_size ? run->buckets : BUCKETS_MAX) < 0 ||
             check_call(csv, &row) < 0)
             return -1;
-        if (PCS_GROW(run->loaded, run->loaded_n) < 0)
-            return pcs_error_memory(csv->error, csv->name);
-        run->loaded[run->loaded_n++] = row;
+        *PCS_PUSH(run->loaded, run->loaded_n) = row;
     }
     const bool is_cut_off = run->is_unfinished && csv->lacks_line_end;
     return is_cut_off ? 0 : rc;

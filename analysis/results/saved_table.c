@@ -1,7 +1,6 @@
 #include "analysis/results/saved_table.h"
 
 #include <ctype.h>
-#include <stdcountof.h>
 #include <string.h>
 
 #include "analysis/labels/quantities.h"
@@ -9,22 +8,18 @@
 #include "platforms/platform.h"
 #include "sim/base/text/compare.h"
 #include "sim/base/version/result_names.h"
+#include "sim/scenario/keys/key.h"
 
 #define TITLE_LINES_MAX 8
 
+/* A summary has its own columns for the keys that describe every run. */
 static bool is_in_scenario(const char *column)
 {
-    static const char *const top_level[] = {
-        "platform", "placement", "barrier", "barrier_steps", "warmup", "replica_gpus", "collective",
-        "workload", "costs",     "train",   "gradients",     "output", "format"};
+    struct pcs_phrase top = {""};
 
-    for (size_t i = 0; i < countof(top_level); i++) {
-        const size_t length = strlen(top_level[i]);
-        if (strncmp(column, top_level[i], length) == 0 &&
-            (!column[length] || column[length] == '.'))
-            return true;
-    }
-    return false;
+    pcs_phrase_add(&top, "%.*s", (int)strcspn(column, "."), column);
+    return pcs_key_is_section(top.text) || strcmp(top.text, "format") == 0 ||
+           (pcs_key_find(top.text) && pcs_summary_column_number(top.text) < 0);
 }
 
 bool pcs_saved_table_is_key(const char *column)

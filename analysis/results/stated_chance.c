@@ -1,231 +1,199 @@
 #include "analysis/results/stated_chance.h"
 
-#include <ctype.h>
-#include <stdio.h>
+#include <math.h>
+#include <sys/param.h>
 
-#include "analysis/results/scenario_values.h"
-#include "sim/base/text/quantity.h"
+#include "analysis/results/run_scenario.h"
+#include "workloads/distribution.h"
 
-#define MODEL_KEY "distribution"
-
-/** A delay model. The paths of its keys, and of those of its inner models, have a common start. */
-struct model {
-    const struct pcs_run *run;
-    const struct pcs_yaml_key *name;
-    size_t length; /* of that start, with its last dot */
-};
-
-/* Models are nested up to 14 levels deep, and each level takes at most 12 letters. */
-struct path {
-    char text[256];
-};
-
-static struct path path_of(const struct model *model, const char *parameter)
+/** @return NAN if the model has no parameter of this name */
+static double parameter_of(const struct pcs_delay_spec *model, const char *name)
 {
-    struct path path;
-
-    snprintf(path.text, sizeof path.text, "%.*s%s", (int)model->length, model->name->path,
-             parameter);
-    return path;
-}
-
-static double number_of(const struct model *model, const char *parameter)
-{
-    return pcs_run_number(model->run, path_of(model, parameter).text);
-}
-
-static bool has_word(const struct model *model, const char *parameter, const char *word)
-{
-    return pcs_run_word_is(model->run, path_of(model, parameter).text, word) == PCS_TRUTH_YES;
-}
-
-static bool is_named(const struct model *model, const char *distribution)
-{
-    return strcmp(model->name->text, distribution) == 0;
-}
-
-static bool contains(const struct model *model, const struct pcs_yaml_key *key)
-{
-    return strncmp(key->path, model->name->path, model->length) == 0;
-}
-
-/** Advance to the run's next model, or to its first if `name` is NULL. */
-static bool next_model(struct model *model)
-{
-    const struct pcs_yaml_keys *keys = pcs_run_whole_scenario(model->run);
-
-    if (!keys)
-        return false;
-    for (model->name = model->name ? model->name + 1 : keys->items;
-         model->name < keys->items + keys->items_n; model->name++) {
-        const char *path = model->name->path, *dot = strrchr(path, '.');
-        if (dot && strcmp(dot + 1, MODEL_KEY) == 0 &&
-            strncmp(path, "workload.", strlen("workload.")) == 0) {
-            model->length = (size_t)(dot + 1 - path);
-            return true;
-        }
+    for (int i = 0; model->distribution->parameters[i].name; i++) {
+        if (strcmp(model->distribution->parameters[i].name, name) == 0)
+            return model->parameters[i];
     }
-    return false;
+    return NAN;
 }
 
-bool pcs_run_has_model(const struct pcs_run *run, const char *distribution)
+typedef bool model_test(const struct pcs_delay_spec *model);
+
+static bool contains(const struct pcs_delay_spec *model, model_test *test)
 {
-    for (struct model model = {.run = run}; next_model(&model);) {
-        if (is_named(&model, distribution))
-            return true;
-    }
-    return false;
+    bool is_found = test(model);
+
+    for (int i = 0; i < model->of_n; i++)
+        is_found |= contains(&model->of[i], test);
+    return is_found;
+}
+
+static bool has_model(const struct pcs_run *run, model_test *test)
+{
+    const struct pcs_scenario *s = pcs_run_values(run);
+
+    return pcs_run_knowledge(run) == PCS_KNOWS_ALL &&
+           (contains(&s->compute, test) || contains(&s->delay, test));
+}
+
+static bool is_slow_rank(const struct pcs_delay_spec *model)
+{
+    return model->distribution == &pcs_slow_rank;
+}
+
+bool pcs_run_has_slow_rank(const struct pcs_run *run)
+{
+    return has_model(run, is_slow_rank);
 }
 
 /* ---- draws for the whole run ----------------------------------------------------------------- */
 
-static bool lasts(const struct model *model)
+static bool lasts(const struct pcs_delay_spec *model)
 {
-    return is_named(model, "shared") && has_word(model, "steps", "all");
+    return model->distribution == &pcs_shared && parameter_of(model, "steps") == PCS_BLOCK_ALL;
 }
 
 bool pcs_run_has_lasting_times(const struct pcs_run *run)
 {
-    for (struct model model = {.run = run}; next_model(&model);) {
-        if (lasts(&model))
-            return true;
-    }
-    return run->has_seed_files;
+    return has_model(run, lasts) || run->has_seed_files;
+}
+
+static bool tells_ranks_apart(const struct pcs_delay_spec *model)
+{
+    return is_slow_rank(model) || model->distribution == &pcs_linear_skew ||
+           model->distribution == &pcs_trace || lasts(model) ||
+           !pcs_selection_is_all(&model->selections[PCS_SELECTED_RANKS]);
 }
 
 bool pcs_run_has_equal_ranks(const struct pcs_run *run)
 {
-    for (struct model model = {.run = run}; next_model(&model);) {
-        if (is_named(&model, "slow-rank") || is_named(&model, "linear-skew") ||
-            is_named(&model, "trace") || lasts(&model) ||
-            (is_named(&model, "where") && pcs_run_word(run, path_of(&model, "ranks").text)))
-            return false;
-    }
-    return pcs_run_whole_scenario(run) && !(pcs_run_number(run, "platform.slow_factor") > 1);
+    return pcs_run_knowledge(run) == PCS_KNOWS_ALL && !has_model(run, tells_ranks_apart) &&
+           pcs_run_values(run)->platform.slow_factor <= 1;
 }
 
 const char *pcs_run_single_draw(const struct pcs_run *run)
 {
+    const struct pcs_scenario *s = pcs_run_values(run);
+
     if (pcs_run_has_lasting_times(run))
         return run->has_seed_files ? "the choice of data files" : "the shared times";
-    if (pcs_run_word_is(run, "placement", "random") == PCS_TRUTH_YES)
+    if (s->placement == PCS_PLACEMENT_RANDOM)
         return "the placement";
-    if (pcs_run_number(run, "platform.slow_hosts") > 0)
+    if (s->platform.slow_hosts > 0)
         return "the slow hosts";
-    if (pcs_run_number(run, "platform.reduced_links") > 0 ||
-        pcs_run_number(run, "platform.background_spread") > 0)
+    if (s->platform.reduced_links > 0 || s->platform.background_spread > 0)
         return "the slow links";
     return NULL;
 }
 
 /* ---- rare delays ----------------------------------------------------------------------------- */
 
-/** A delay that a model adds now and then. */
-struct event {
-    double per_step; /* on any rank */
-    double seconds;
-};
-
 /** @return the longest time that a model or an inner one states; INFINITY if it is in a file */
-static double longest_time_s(const struct model *model)
+static double longest_time_s(const struct pcs_delay_spec *model)
 {
-    const struct pcs_yaml_keys *keys = pcs_run_whole_scenario(model->run);
-    double longest_s = 0;
+    double longest_s = model->file ? (double)INFINITY : 0;
 
-    for (int i = 0; keys && i < keys->items_n; i++) {
-        const struct pcs_yaml_key *key = &keys->items[i];
-        double seconds = 0;
-        if (!contains(model, key))
-            continue;
-        if (strcmp(strrchr(key->path, '.'), ".file") == 0)
-            return INFINITY;
-        if (!pcs_quantity_seconds(key->text, &seconds))
-            longest_s = fmax(longest_s, seconds);
+    for (int i = 0; model->distribution->parameters[i].name; i++) {
+        if (model->distribution->parameters[i].is_time)
+            longest_s = fmax(longest_s, model->parameters[i]);
     }
+    for (int i = 0; i < model->amounts_n; i++)
+        longest_s = fmax(longest_s, model->amounts[i]);
+    for (int i = 0; i < model->of_n; i++)
+        longest_s = fmax(longest_s, longest_time_s(&model->of[i]));
     return longest_s;
 }
 
-/** @return the probability that a draw begins an event; NAN for a model that states none */
-static double probability_of(const struct model *model)
+static double factor_of(const struct pcs_delay_spec *model)
 {
-    return number_of(model, is_named(model, "markov") ? "enter" : "probability");
+    return model->distribution == &pcs_scale ? parameter_of(model, "factor") : 1;
 }
 
-/** @return the share of @p all ranks or steps that `where` selects. A stored selection is a share,
- *  or has ranges that do not overlap. */
-static double selected_share(const struct model *where, const char *parameter, double all)
+static double all_factors(const struct pcs_delay_spec *model)
 {
-    const char *text = pcs_run_word(where->run, path_of(where, parameter).text);
+    double product = factor_of(model);
+
+    for (int i = 0; i < model->of_n; i++)
+        product *= all_factors(&model->of[i]);
+    return product;
+}
+
+/** @return the time that one event of a model with a probability adds */
+static double event_s(const struct pcs_delay_spec *model)
+{
+    double seconds = longest_time_s(model);
+
+    if (model->distribution == &pcs_markov)
+        seconds /= parameter_of(model, "leave");
+    if (model->distribution == &pcs_bimodal)
+        seconds -= parameter_of(model, "low");
+    return seconds * all_factors(model);
+}
+
+static double selected_share(const struct pcs_selection *selection, double all)
+{
     double selected = 0;
 
-    if (!text || strchr(text, '%'))
-        return text ? strtod(text, NULL) / 100 : 1;
-    for (char *end; isdigit((unsigned char)*text); text = end + (*end == ',')) {
-        const double first = strtod(text, &end);
-        double last = first;
-        if (*end == '-')
-            last = isdigit((unsigned char)*++end) ? strtod(end, &end) : all;
-        selected += fmax(fmin(last + 1, all) - first, 0);
-    }
+    if (selection->ranges_n == 0)
+        return selection->is_share ? selection->percent / 100 : 1;
+    for (size_t i = 0; i < selection->ranges_n; i++)
+        selected +=
+            fmax(fmin(selection->ranges[i].last + 1.0, all) - selection->ranges[i].first, 0);
     return selected / all;
 }
 
-/** @return the share of the draws in which a model uses a new draw of its inner model */
-static double inner_share(const struct model *outer)
-{
-    const int ranks = outer->run->summary.ranks;
+/** How the draws of a model reach the ranks, through the models around it. */
+struct reach {
+    const struct pcs_run *run;
+    int ranks;
+    double draws;  /* in one step, on any rank */
+    double factor; /* on the time of each */
+};
 
-    if (is_named(outer, "slow-rank"))
-        return 1.0 / ranks;
-    if (is_named(outer, "random-k"))
-        return number_of(outer, "k") / ranks;
-    if (is_named(outer, "bernoulli"))
-        return probability_of(outer);
-    if (is_named(outer, "where"))
-        return selected_share(outer, "ranks", ranks) *
-               selected_share(outer, "steps", outer->run->summary.steps);
-    if (!is_named(outer, "shared"))
-        return 1;
-    const double block = has_word(outer, "ranks", "all") ? ranks
-                         : has_word(outer, "ranks", "node")
-                             ? fmax(pcs_run_number(outer->run, "platform.ranks_per_node"),
-                                    pcs_run_number(outer->run, "platform.gpus"))
-                             : number_of(outer, "ranks");
-    return lasts(outer) ? 0 : 1 / fmin(fmax(block, 1), ranks) / fmax(number_of(outer, "steps"), 1);
+static double block_ranks(const struct pcs_delay_spec *shared, struct reach reach)
+{
+    const struct pcs_platform_spec *platform = &pcs_run_values(reach.run)->platform;
+    const double block = parameter_of(shared, "ranks");
+
+    if (block == PCS_BLOCK_NODE)
+        return MIN(MAX(MAX(platform->ranks_per_node, platform->gpus), 1), reach.ranks);
+    return block == PCS_BLOCK_ALL ? reach.ranks : fmin(block, reach.ranks);
 }
 
-static struct event event_of(const struct model *model)
+static struct reach reach_inside(const struct pcs_delay_spec *outer, struct reach reach)
 {
-    const struct pcs_run *run = model->run;
-    struct event event = {probability_of(model) * run->summary.ranks, longest_time_s(model)};
-
-    if (pcs_run_word_is(run, "workload.per", "gpu") == PCS_TRUTH_YES)
-        event.per_step *= fmax(pcs_run_number(run, "replica_gpus"), 1);
-    if (is_named(model, "markov"))
-        event.seconds /= number_of(model, "leave");
-    if (is_named(model, "bimodal"))
-        event.seconds -= pcs_run_seconds(run, path_of(model, "low").text);
-    for (struct model other = {.run = run}; next_model(&other);) {
-        const bool is_outer = other.name != model->name && contains(&other, model->name);
-        if (is_outer)
-            event.per_step *= inner_share(&other);
-        if (is_outer && is_named(&other, "shared"))
-            event.seconds *= fmax(number_of(&other, "steps"), 1);
-        if (is_named(&other, "scale") && (is_outer || contains(model, other.name)))
-            event.seconds *= number_of(&other, "factor");
+    reach.factor *= factor_of(outer);
+    reach.draws *= selected_share(&outer->selections[PCS_SELECTED_RANKS], reach.ranks) *
+                   selected_share(&outer->selections[PCS_SELECTED_STEPS], reach.run->summary.steps);
+    if (is_slow_rank(outer))
+        reach.draws /= reach.ranks;
+    if (outer->distribution == &pcs_random_k)
+        reach.draws *= parameter_of(outer, "k") / reach.ranks;
+    if (outer->distribution == &pcs_bernoulli)
+        reach.draws *= parameter_of(outer, "probability");
+    if (outer->distribution == &pcs_shared) {
+        const double steps = fmax(parameter_of(outer, "steps"), 1);
+        reach.draws *= lasts(outer) ? 0 : 1 / block_ranks(outer, reach) / steps;
+        reach.factor *= steps;
     }
-    return event;
+    return reach;
+}
+
+static double find_rarest(const struct pcs_delay_spec *model, struct reach reach, double least_s)
+{
+    const char *probability = model->distribution == &pcs_markov ? "enter" : "probability";
+    const double events = reach.draws * parameter_of(model, probability);
+    double rarest =
+        events > 0 && events * event_s(model) * reach.factor >= least_s ? events : (double)INFINITY;
+
+    for (int i = 0; i < model->of_n; i++)
+        rarest = fmin(rarest, find_rarest(&model->of[i], reach_inside(model, reach), least_s));
+    return rarest;
 }
 
 double pcs_run_rarest_delay(const struct pcs_run *run, double least_s)
 {
-    double rarest = INFINITY;
+    const struct pcs_scenario *s = pcs_run_values(run);
+    const struct reach reach = {run, s->ranks, s->ranks, 1};
 
-    for (struct model model = {.run = run}; next_model(&model);) {
-        const struct event event =
-            probability_of(&model) > 0 ? event_of(&model) : (struct event){0, 0};
-        if (event.per_step > 0 && event.per_step * event.seconds >= least_s)
-            rarest = fmin(rarest, event.per_step);
-    }
-    return rarest;
+    return fmin(find_rarest(&s->compute, reach, least_s), find_rarest(&s->delay, reach, least_s));
 }

@@ -7,8 +7,8 @@
 
 #include "analysis/results/run.h"
 
-/** @return whether the compute time or the delay contains a model of this name */
-bool pcs_run_has_model(const struct pcs_run *run, const char *distribution);
+/** @return whether the compute time or the delay contains the model slow-rank */
+bool pcs_run_has_slow_rank(const struct pcs_run *run);
 
 /** @return whether the seed chooses times that then last for the whole run, however long it is */
 bool pcs_run_has_lasting_times(const struct pcs_run *run);
@@ -20,7 +20,7 @@ bool pcs_run_has_equal_ranks(const struct pcs_run *run);
 const char *pcs_run_single_draw(const struct pcs_run *run);
 
 /**
- * Find the rarest delay that has a stated probability and matters.
+ * Find the rarest delay that has a stated probability and matters. The scenario must be whole.
  *
  * @param least_s  the mean time per step, summed over the ranks, from which a delay matters
  * @return how often it is expected in one step on any rank; INFINITY if there is none

@@ -8,7 +8,6 @@
 
 #include "sim/base/text/growing_string.h"
 #include "sim/base/text/quantity.h"
-#include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
 
 #define NAMES_KEY "platform.slow_host_names"
@@ -102,25 +101,5 @@ int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *
     for (const struct pcs_node *key = keys ? keys->children : NULL; rc == 0 && key; key = key->next)
         rc = pcs_node_put(document, pcs_node_at(stored, "platform"), key->key->text, key, false,
                           error);
-    return rc;
-}
-
-int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
-                      struct pcs_yaml_keys *scenario, struct pcs_error *error)
-{
-    const struct pcs_file_path path = pcs_path("%s/" PCS_SCENARIO_YAML, folder);
-    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
-
-    if (!pcs_yaml_find(scenario, "platform.file"))
-        return 0;
-    struct pcs_node *stored = pcs_document_read_limited(&document, path.text, UINT32_MAX, error);
-    const struct pcs_node *stated = stored ? pcs_lost_keys_find(&document, manifest, stored) : NULL;
-    int rc = stored ? 0 : -1;
-    if (stated)
-        rc = pcs_lost_keys_restore(&document, stated, stored, error);
-    if (rc == 0 && stated) {
-        pcs_yaml_keys_fini(scenario);
-        rc = pcs_yaml_keys_take(stored, path.text, scenario, error);
-    }
     return rc;
 }

@@ -23,9 +23,4 @@ struct pcs_node *pcs_lost_keys_find(struct pcs_document *document,
 int pcs_lost_keys_restore(struct pcs_document *document, const struct pcs_node *stated,
                           struct pcs_node *stored, struct pcs_error *error);
 
-/** Do both for the @p scenario that was just read from a result folder. Blocks.
- *  @return 0, or -1 with @p error */
-int pcs_lost_keys_add(const char *folder, const struct pcs_yaml_keys *manifest,
-                      struct pcs_yaml_keys *scenario, struct pcs_error *error);
-
 #endif

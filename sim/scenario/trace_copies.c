@@ -112,3 +112,18 @@ int pcs_trace_copies_choose(struct pcs_scenario *scenario, const struct pcs_node
                ? -1
                : choose(scenario, root, "workload.delay", &scenario->delay, error);
 }
+
+static void assume(struct pcs_delay_spec *spec, const struct pcs_node *root)
+{
+    if (spec->distribution == &pcs_trace && !spec->states_copies)
+        spec->copies =
+            pcs_node_at(root, PCS_KEY_OF_SHIFTED_COPIES) ? PCS_COPIES_SHIFTED : PCS_COPIES_ALIGNED;
+    for (int i = 0; i < spec->of_n; i++)
+        assume(&spec->of[i], root);
+}
+
+void pcs_trace_copies_assume(struct pcs_scenario *scenario, const struct pcs_node *root)
+{
+    assume(&scenario->compute, root);
+    assume(&scenario->delay, root);
+}

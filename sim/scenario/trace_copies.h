@@ -12,6 +12,9 @@
 int pcs_trace_copies_choose(struct pcs_scenario *scenario, const struct pcs_node *root,
                             struct pcs_error *error);
 
+/** The same without the tables: every such trace gets the method that it has if it is extended. */
+void pcs_trace_copies_assume(struct pcs_scenario *scenario, const struct pcs_node *root);
+
 /** @return whether shifted copies move steps that were slow on all ranks of a trace */
 bool pcs_trace_copies_invent_stragglers(const struct pcs_scenario *scenario);
 

@@ -92,7 +92,7 @@ Test(runs, rows_of_a_sweep)
     struct pcs_error error = {.text = "(none)"};
 
     cr_assert(eq(int, read_runs(text, &runs, &error), 2), "%s", error.text);
-    const struct pcs_yaml_keys *keys = &runs[0].scenario;
+    const struct pcs_yaml_keys *keys = &runs[0].cells;
     cr_expect(eq(str, (char *)(uintptr_t)pcs_yaml_text(keys, "delay", ""), "1ms, 2ms"));
     cr_expect(eq(str, (char *)(uintptr_t)pcs_yaml_text(keys, "ranks", ""), "8"));
     cr_expect(eq(str, (char *)(uintptr_t)pcs_yaml_text(keys, "collective.kind", ""), "solo"));

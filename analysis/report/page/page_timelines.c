@@ -134,8 +134,8 @@ static void put_explanation(const struct pcs_report *report, const struct pcs_re
     pcs_page_element(out, "p", "%s", pcs_string_text(&text));
 }
 
-int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
-                              FILE *out)
+void pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
+                               FILE *out)
 {
     const struct pcs_verdict_row *row = report->verdict.row;
     const struct pcs_report_group *group = best ? best : &report->groups[row ? row->number : 0];
@@ -145,14 +145,14 @@ int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_
     struct pcs_typical_steps runs[2] = {{0}};
     struct pcs_timeline timelines[2];
     /* The files were good when they were first read. If they no longer are, nothing is drawn. */
-    struct pcs_error error = {.failure = PCS_FAILURE_RUN};
+    struct pcs_error ignored;
     int n = 0;
 
     if (baseline != run && can_be_drawn(baseline))
         runs[n++].run = baseline;
     if (can_be_drawn(run))
         runs[n++].run = run;
-    if (n > 0 && pcs_typical_steps_read(runs, n, &error) == 0) {
+    if (n > 0 && pcs_typical_steps_read(runs, n, &ignored) == 0) {
         for (int i = 0; i < n; i++) {
             timelines[i] = runs[i].timeline;
             timelines[i].title = runs[i].run->summary.kind;
@@ -163,5 +163,4 @@ int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_
     }
     for (int i = 0; i < n; i++)
         pcs_typical_steps_fini(&runs[i]);
-    return error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
 }

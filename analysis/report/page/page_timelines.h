@@ -10,9 +10,8 @@
  * Draw a run of a group below its baseline, if they have all their steps. Blocks.
  *
  * @param best  the group that the headline speaks of; NULL selects the first with a baseline
- * @return 0, or -1 when out of memory
  */
-int pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
-                              FILE *out);
+void pcs_report_page_timelines(const struct pcs_report *report, const struct pcs_report_group *best,
+                               FILE *out);
 
 #endif

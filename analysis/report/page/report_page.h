@@ -9,11 +9,11 @@
 #include "analysis/report/page/page_plots.h"
 
 /**
- * Write the page. Reads the traces of two runs again. Blocks.
+ * Write the page. Reads the traces of two runs again. Blocks. The caller checks ferror().
  *
  * @param plots  to embed, or NULL
- * @return 0, or -1 when out of memory; the caller checks the stream with ferror()
  */
-int pcs_report_page(const struct pcs_report *report, const struct pcs_page_plots *plots, FILE *out);
+void pcs_report_page(const struct pcs_report *report, const struct pcs_page_plots *plots,
+                     FILE *out);
 
 #endif

@@ -5,6 +5,7 @@
 #include <sys/param.h>
 
 #include "analysis/results/run_servers.h"
+#include "sim/base/text/allocate.h"
 
 /* An error that outweighs a misfit of the step times by a factor of two. */
 #define ERROR_OF_ENDED_RANK 0.7
@@ -95,12 +96,10 @@ static int next_step(struct pcs_run_trace *trace, struct whole_step *step)
 static int read_progress(struct pcs_typical_steps *typical, struct pcs_error *error)
 {
     const size_t n = pcs_typical_steps_n(typical->run);
-    double *progress_s = calloc(n + 1, sizeof *progress_s);
+    double *progress_s = PCS_NEW(double, n + 1);
     struct whole_step step = {};
     struct pcs_run_trace trace;
 
-    if (!progress_s)
-        return pcs_error_memory(error, NULL);
     typical->progress_s = progress_s;
     typical->first_end_s = INFINITY;
     int rc = pcs_run_steps_open(typical->run, &trace, error);
@@ -193,29 +192,19 @@ static int read_starts(const struct pcs_run *run, double *starts_s, struct pcs_e
     return rc;
 }
 
-static int keep(struct pcs_typical_steps *typical, struct pcs_timeline_step step, double origin_s,
-                struct pcs_error *error)
+static void keep(struct pcs_typical_steps *typical, struct pcs_timeline_step step, double origin_s)
 {
     const size_t n = typical->steps_n;
 
     if (n >= PCS_TYPICAL_STEPS_MAX && typical->steps[n - PCS_TYPICAL_STEPS_MAX].rank == step.rank) {
         typical->is_cut = true;
-        return 0;
-    }
-    if (n == typical->steps_room) {
-        const size_t room = 2 * n + PCS_TYPICAL_STEPS_MAX;
-        struct pcs_timeline_step *steps = realloc(typical->steps, room * sizeof *steps);
-        if (!steps)
-            return pcs_error_memory(error, NULL);
-        typical->steps = steps;
-        typical->steps_room = room;
+        return;
     }
     step.begin_s -= origin_s;
     step.arrive_s -= origin_s;
     step.start_s -= origin_s;
     step.return_s -= origin_s;
-    typical->steps[typical->steps_n++] = step;
-    return 0;
+    *PCS_PUSH(typical->steps, typical->steps_n) = step;
 }
 
 static int read_window(struct pcs_typical_steps *typical, uint32_t first, double seconds,
@@ -237,7 +226,7 @@ static int read_window(struct pcs_typical_steps *typical, uint32_t first, double
         if (isnan(step.drawn.start_s) && step.drawn.fate == PCS_FATE_LATE)
             step.drawn.fate = PCS_FATE_ON_TIME; /* A local step has no round to miss. */
         if (!step.is_skipped)
-            rc = keep(typical, step.drawn, origin_s, error);
+            keep(typical, step.drawn, origin_s);
     }
     pcs_run_trace_close(&trace);
     return rc;
@@ -248,16 +237,13 @@ static int read_timeline(struct pcs_typical_steps *typical, uint32_t first, doub
 {
     const struct pcs_run *run = typical->run;
     const size_t starts_n = (size_t)run->summary.steps * (size_t)run->buckets;
-    double *starts_s = calloc(starts_n + 1, sizeof *starts_s);
+    [[gnu::cleanup(pcs_free)]] double *starts_s = PCS_NEW(double, starts_n + 1);
 
-    if (!starts_s)
-        return pcs_error_memory(error, NULL);
     for (size_t i = 0; i < starts_n; i++)
         starts_s[i] = NAN; /* It stays so for a step without a round. */
     int rc = read_starts(run, starts_s, error);
     if (rc == 0)
         rc = read_window(typical, first, seconds, starts_s, error);
-    free(starts_s);
     typical->timeline =
         (struct pcs_timeline){.steps = typical->steps,
                               .steps_n = typical->steps_n,

@@ -18,7 +18,7 @@ struct pcs_typical_steps {
     double *progress_s;        /**< when the last rank begins each step, and when it ends the run */
     double first_end_s;        /**< when the first rank ends the run */
     struct pcs_timeline_step *steps;
-    size_t steps_n, steps_room;
+    size_t steps_n;
     bool has_skips;               /**< a rank skips a step within the picture */
     bool is_cut;                  /**< a rank does more steps than are kept */
     struct pcs_timeline timeline; /**< borrows from the above, and has no title */

@@ -1,11 +1,10 @@
 #include "analysis/report/view/assumptions.h"
 
-#include <math.h>
 #include <stdcountof.h>
 
 #include "analysis/figure_text.h"
 #include "analysis/report/view/network_remarks.h"
-#include "analysis/results/scenario_values.h"
+#include "analysis/results/run_scenario.h"
 #include "sim/base/text/allocate.h"
 
 static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *text)
@@ -25,27 +24,26 @@ static void describe_gpu_costs(const struct pcs_run *run, struct pcs_string *tex
 
     pcs_string_add(text, "Nobody has measured what a partial collective costs on GPUs.");
     for (size_t i = 0; i < all; i++) {
-        const double seconds = pcs_run_seconds(run, costs[i].key);
-        if (isnan(seconds))
+        if (!pcs_run_states(run, costs[i].key))
             continue;
+        const double seconds = pcs_key_number_of(pcs_key_find(costs[i].key), pcs_run_values(run));
         pcs_figure_text(seconds * costs[i].times, "s", cost);
         pcs_string_add(text, "%s%s %s", known++ > 0 ? ", " : " A helper is assumed to take ", cost,
                        costs[i].what);
     }
     if (known > 0)
         pcs_string_add(text, ".");
-    if (known < all && !run->has_folder && !run->stored)
+    if (known < all && pcs_run_knowledge(run) == PCS_KNOWS_CELLS)
         pcs_string_add(text, " The table does not tell %s costs were assumed.",
                        known > 0 ? "which other" : "which");
 }
 
 static void describe_costs(const struct pcs_run *run, struct pcs_string *text)
 {
-    const enum pcs_truth has_gpus = pcs_run_word_is(run, "platform.model", "gpus");
-
-    if (has_gpus == PCS_TRUTH_YES)
+    if (pcs_run_values(run)->platform.model == PCS_PLATFORM_GPUS)
         describe_gpu_costs(run, text);
-    else if (has_gpus == PCS_TRUTH_UNKNOWN && run->table && !run->stored && !run->is_real)
+    else if (run->table && pcs_run_knowledge(run) == PCS_KNOWS_CELLS && !run->is_real &&
+             !pcs_run_states(run, "platform.model"))
         pcs_string_add(text, "The table does not tell which network was simulated. If it was one "
                              "of GPUs, the costs of a partial collective are assumed, because "
                              "nobody has measured them.");

@@ -2,6 +2,7 @@
  * The rows of a report's table: each baseline, followed by the settings that are compared with it.
  */
 #include <stdlib.h>
+#include <string.h>
 
 #include "analysis/labels/shorten.h"
 #include "analysis/report/view/report_view.h"
@@ -48,4 +49,20 @@ void pcs_report_view_add_rows(const struct pcs_report *report, struct pcs_report
         pcs_label_append(&view->rows_heading,
                          pcs_settings_short_name(settings, settings->telling[k]));
     pcs_labels_number_repeats(&view->rows->name, sizeof *view->rows, view->rows_n);
+}
+
+void pcs_view_name_group(const struct pcs_report *report, const struct pcs_report_view *view,
+                         const struct pcs_report_group *group, const char *kind,
+                         struct pcs_string *name)
+{
+    const char *place = pcs_view_place(report, view, group);
+
+    if (view->settings.telling_n > 0 && view->settings.telling[0] == view->settings.keys) {
+        place += strcspn(place, ",");
+        place += strspn(place, ", ");
+    }
+    if (*place)
+        pcs_string_add(name, "%s (%s)", kind, place);
+    else
+        pcs_string_add(name, "%s", kind);
 }

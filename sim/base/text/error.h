@@ -23,6 +23,7 @@ struct pcs_source {
     const char *name; /**< as shown: "dir/file.yaml" or "--set key=value" */
     bool has_places;  /**< it is a file: line and column mean something to the reader */
     bool is_option;   /**< it is a text from the command line, or from the program */
+    bool omits_files; /**< the files that it names are not opened, and need not exist */
 };
 
 /** A position in a source; line and column count from 1, 0: the whole source. */

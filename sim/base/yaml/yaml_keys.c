@@ -7,9 +7,6 @@
 
 #include "sim/base/text/allocate.h"
 
-/* A stored file can be several times as long as the scenario from which it was written. */
-#define STORED_BYTES_MAX ((size_t)1 << 24)
-
 void pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {
     *PCS_PUSH(keys->items, keys->items_n) =
@@ -73,7 +70,7 @@ int pcs_yaml_keys_read(const char *file, struct pcs_yaml_keys *keys, struct pcs_
 {
     struct pcs_document document = {NULL};
     const struct pcs_node *root =
-        pcs_document_read_limited(&document, file, STORED_BYTES_MAX, error);
+        pcs_document_read_limited(&document, file, PCS_STORED_BYTES_MAX, error);
     const int rc = pcs_yaml_keys_take(root, file, keys, error);
 
     pcs_document_fini(&document);

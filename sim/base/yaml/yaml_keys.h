@@ -10,6 +10,9 @@
 
 #include "sim/base/yaml/yaml.h"
 
+/** A stored file can be several times as long as the scenario from which it was written. */
+#define PCS_STORED_BYTES_MAX ((size_t)1 << 24)
+
 struct pcs_yaml_key {
     char *path, *text;
     int line, column; /**< of the value, from 1 */

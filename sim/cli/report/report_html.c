@@ -7,15 +7,18 @@
 
 #include "analysis/report/page/report_page.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/run/results/folder.h"
 
 /* A larger SVG file gives way to the PNG file, whose size does not grow with the points. */
 #define SVG_SIZE_MAX 200000
 
-static enum pcs_plots_outcome outcome_of_errno(void)
+static enum pcs_plots_outcome fail(void)
 {
-    return errno == ENOMEM ? PCS_PLOTS_NO_MEMORY : PCS_PLOTS_FAILED;
+    if (errno == ENOMEM)
+        pcs_exit_without_memory();
+    return PCS_PLOTS_FAILED;
 }
 
 /** Read the image of a plot. A plot for which the report has no data has no file. */
@@ -26,24 +29,21 @@ static enum pcs_plots_outcome load(struct pcs_page_plot *plot, const char *folde
     struct stat status;
 
     if (!in)
-        return errno == ENOENT ? PCS_PLOTS_DRAWN : outcome_of_errno();
+        return errno == ENOENT ? PCS_PLOTS_DRAWN : fail();
     const size_t size = fstat(fileno(in), &status) == 0 ? (size_t)status.st_size : 0;
-    char *image = calloc(size + 1, 1);
-    const enum pcs_plots_outcome outcome = !image ? PCS_PLOTS_NO_MEMORY
-                                           : size > 0 && fread(image, 1, size, in) == size
-                                               ? PCS_PLOTS_DRAWN
-                                               : PCS_PLOTS_FAILED;
+    char *image = PCS_NEW(char, size + 1);
+    const bool is_read = size > 0 && fread(image, 1, size, in) == size;
     fclose(in);
-    if (outcome != PCS_PLOTS_DRAWN) {
+    if (!is_read) {
         free(image);
-        return outcome;
+        return PCS_PLOTS_FAILED;
     }
     free(plot->image);
     plot->image = image;
     plot->size = size;
     plot->is_png = strcmp(format, "png") == 0;
     plot->has_more_pages = pcs_path_has(folder, pcs_path("%s-page-2.%s", plot->name, format).text);
-    return outcome;
+    return PCS_PLOTS_DRAWN;
 }
 
 static int width_of_svg(const char *svg)
@@ -99,7 +99,7 @@ static enum pcs_plots_outcome draw_in_temporary_folder(const struct pcs_report *
         pcs_folder_remove(folder);
         free(folder);
     } else {
-        outcome = outcome_of_errno();
+        outcome = fail();
         fprintf(stderr, "pcollsim report: %s; set TMPDIR to a writable directory for the plots\n",
                 error.text);
     }
@@ -112,7 +112,6 @@ int pcs_report_html(const struct pcs_report *report, FILE *out)
     struct pcs_page_plots plots = pcs_page_plots_choose(report);
     const enum pcs_plots_outcome outcome =
         plots.n > 0 ? draw_in_temporary_folder(report, &plots) : PCS_PLOTS_DRAWN;
-    int rc = outcome == PCS_PLOTS_INTERRUPTED ? -2 : -1;
 
     if (outcome == PCS_PLOTS_NO_GNUPLOT)
         plots.absence = "This page has no plots, because gnuplot is not installed (Debian package "
@@ -120,10 +119,8 @@ int pcs_report_html(const struct pcs_report *report, FILE *out)
     else if (outcome == PCS_PLOTS_FAILED)
         plots.absence = "Plots are missing, because drawing them with gnuplot failed. The messages "
                         "of pcollsim report say why.";
-    if (outcome != PCS_PLOTS_NO_MEMORY && outcome != PCS_PLOTS_INTERRUPTED)
-        rc = pcs_report_page(report, &plots, out);
+    if (outcome != PCS_PLOTS_INTERRUPTED)
+        pcs_report_page(report, &plots, out);
     pcs_page_plots_fini(&plots);
-    if (rc == -1)
-        errno = ENOMEM;
-    return rc;
+    return outcome == PCS_PLOTS_INTERRUPTED ? -2 : 0;
 }

@@ -21,7 +21,6 @@ enum pcs_plots_outcome {
     PCS_PLOTS_DRAWN,
     PCS_PLOTS_NO_GNUPLOT,
     PCS_PLOTS_FAILED,
-    PCS_PLOTS_NO_MEMORY,
     PCS_PLOTS_INTERRUPTED,
 };
 

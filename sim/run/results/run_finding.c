@@ -5,6 +5,7 @@
 #include "analysis/finding/goodput.h"
 #include "analysis/finding/outcome.h"
 #include "sim/scenario/compute_parts.h"
+#include "sim/scenario/keys/key_groups.h"
 #include "sim/scenario/trace_copies.h"
 #include "workloads/distribution.h"
 
@@ -80,7 +81,6 @@ static double in_rounds(const struct pcs_scenario *s, double staleness_steps)
 static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
                                                  const struct pcs_recorder *recorder)
 {
-    const struct pcs_levels *levels = &s->collective.levels;
     const double gap = pcs_end_gap(&recorder->figures);
     const bool is_lasting = recorder->figures.signs.lasting_part >= LASTING_PART;
 
@@ -88,8 +88,7 @@ static struct pcs_length_signs find_length_signs(const struct pcs_scenario *s,
         .steps = recorder->steps,
         .warmup = s->warmup,
         .has_scenario = true,
-        .period =
-            levels->n > 0 ? levels->at[levels->n - 1].period : pcs_round_steps(&s->collective),
+        .period = pcs_longest_period(&s->collective),
         .idle_share = recorder->figures.idle_fraction,
         .is_gap_by_chance = !is_lasting,
         .end_gap = gap > PCS_BIAS_MIN && !is_lasting && !recorder->is_real ? gap : 0};

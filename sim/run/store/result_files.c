@@ -4,11 +4,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "analysis/results/manifest.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/compare.h"
 #include "sim/scenario/data_digest.h"
+#include "sim/scenario/manifest.h"
 #include "sim/scenario/stored.h"
 
 #define START_BYTES 8192

@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/results/manifest.h"
 #include "analysis/results/saved_cells.h"
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
@@ -16,6 +15,7 @@
 #include "sim/base/text/memory_stream.h"
 #include "sim/base/version/result_names.h"
 #include "sim/run/store/stored_run.h"
+#include "sim/scenario/manifest.h"
 
 static char *join_fields(const struct pcs_csv_reader *csv, const struct pcs_column *columns)
 {

@@ -134,8 +134,12 @@ static int read_file(const struct reader *reader, const struct pcs_node *node)
 {
     struct pcs_delay_spec *spec = reader->spec;
     const char *wrong;
-    char *path = pcs_text_file_find(node->place.source, node->text, &wrong);
 
+    if (node->place.source->omits_files) {
+        spec->file = pcs_key_unopened_path(node);
+        return 0;
+    }
+    char *path = pcs_text_file_find(node->place.source, node->text, &wrong);
     if (!path)
         return refuse(reader, node, wrong);
     spec->file = pcs_path_absolute(path);
@@ -339,6 +343,8 @@ static int read_parameters(const char *path, const struct pcs_node *node,
         if (value && read_parameter(&reader, value, &spec->parameters[i]) < 0)
             return -1;
     }
+    if (node->place.source->omits_files)
+        return 0;
     pcs_delay_spec_add_cache(spec);
     const char *wrong = pcs_delay_check(spec, 0);
     if (!wrong)

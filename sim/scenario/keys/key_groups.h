@@ -19,4 +19,12 @@ void pcs_groups_complete(struct pcs_scenario *scenario);
  */
 const char *pcs_groups_find_misfit(const struct pcs_scenario *scenario, struct pcs_phrase *why);
 
+/** @return the steps from one round to the next, or between those of the last level */
+static inline uint32_t pcs_longest_period(const struct pcs_collective_spec *collective)
+{
+    const struct pcs_levels *levels = &collective->levels;
+
+    return levels->n > 0 ? levels->at[levels->n - 1].period : pcs_round_steps(collective);
+}
+
 #endif

@@ -1,58 +1,77 @@
 #include "sim/scenario/keys/same_values.h"
 
-#include <math.h>
+#include <inttypes.h>
 #include <string.h>
 
 #include "sim/base/text/quantity.h"
-#include "sim/scenario/keys/key.h"
+#include "sim/scenario/keys/truths.h"
 
-/* The values of a range are sums, and carry their rounding. */
-#define TOLERANCE 1e-12
+/* The values of a range are sums, so their last digits are only rounding. */
+#define NUMBER "%.12g"
 
-static bool is_close(double a, double b)
+static void add_scalar(const char *path, const char *text, struct pcs_string *meaning)
 {
-    return fabs(a - b) <= TOLERANCE * fabs(a);
+    const struct pcs_key *key = pcs_key_find(path);
+    const bool is_in_tree = !key || key->type->read_tree; /* Trees hold times and plain numbers. */
+    struct pcs_amount amount;
+    uint64_t count;
+    double number;
+
+    if (is_in_tree && !pcs_quantity_number(text, &number))
+        pcs_string_add(meaning, NUMBER, number);
+    else if (is_in_tree && !pcs_quantity_seconds(text, &number))
+        pcs_string_add(meaning, number == 0 ? NUMBER : NUMBER "s", number);
+    else if (!is_in_tree && key->type == &pcs_key_amount && pcs_amount_read(text, &amount))
+        pcs_string_add(meaning, "%d " NUMBER, amount.n, amount.share);
+    else if (!is_in_tree && key->type->integer && !key->type->integer(text, &count))
+        pcs_string_add(meaning, "%" PRIu64, count);
+    else if (!is_in_tree && key->type->number && !key->type->number(text, &number))
+        pcs_string_add(meaning, NUMBER, number);
+    else
+        pcs_string_add(meaning, "%zu:%s", strlen(text), key ? pcs_truth_spelling(key, text) : text);
 }
 
-static bool read_alike(const char *(*read)(const char *, double *), const char *a, const char *b)
+/** @return the member of a mapping whose name follows that of @p previous, which may be NULL */
+static const struct pcs_node *next_by_name(const struct pcs_node *mapping,
+                                           const struct pcs_node *previous)
 {
-    double one = 0, other = 0;
+    const struct pcs_node *next = NULL;
 
-    return !read(a, &one) && !read(b, &other) && is_close(one, other);
+    for (const struct pcs_node *one = mapping->children; one; one = one->next) {
+        if ((!previous || strcmp(one->key->text, previous->key->text) > 0) &&
+            (!next || strcmp(one->key->text, next->key->text) < 0))
+            next = one;
+    }
+    return next;
 }
 
-static bool are_same_texts(const struct pcs_key *key, const char *a, const char *b)
+void pcs_value_add_meaning(const char *path, const struct pcs_node *value,
+                           struct pcs_string *meaning)
 {
-    struct pcs_amount amounts[2];
-    uint64_t counts[2];
+    const bool is_mapping = value->kind == PCS_NODE_MAPPING;
 
-    if (!key || key->type->read_tree) /* Trees hold times and plain numbers. */
-        return read_alike(pcs_quantity_seconds, a, b) || read_alike(pcs_quantity_number, a, b);
-    if (key->type == &pcs_key_amount)
-        return pcs_amount_read(a, &amounts[0]) && pcs_amount_read(b, &amounts[1]) &&
-               amounts[0].n == amounts[1].n && is_close(amounts[0].share, amounts[1].share);
-    if (key->type->integer)
-        return !key->type->integer(a, &counts[0]) && !key->type->integer(b, &counts[1]) &&
-               counts[0] == counts[1];
-    return key->type->number && read_alike(key->type->number, a, b);
+    if (value->kind == PCS_NODE_SCALAR) {
+        add_scalar(path, pcs_node_is_null(value) ? "~" : value->text, meaning);
+        return;
+    }
+    pcs_string_add(meaning, is_mapping ? "{" : "[");
+    for (const struct pcs_node *one = is_mapping ? next_by_name(value, NULL) : value->children; one;
+         one = is_mapping ? next_by_name(value, one) : one->next) {
+        struct pcs_phrase inner = {""};
+        pcs_phrase_add(&inner, "%s.%s", path, is_mapping ? one->key->text : "");
+        pcs_string_add(meaning, ",%s=", inner.text);
+        pcs_value_add_meaning(inner.text, one, meaning);
+    }
+    pcs_string_add(meaning, "]");
 }
 
 bool pcs_values_are_same(const char *path, const struct pcs_node *a, const struct pcs_node *b)
 {
-    if (pcs_node_equals(a, b) || (pcs_node_is_null(a) && pcs_node_is_null(b)))
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string one = {}, other = {};
+
+    if (pcs_node_equals(a, b))
         return true;
-    if (a->kind != b->kind || pcs_node_count(a) != pcs_node_count(b))
-        return false;
-    if (a->kind == PCS_NODE_SCALAR)
-        return are_same_texts(pcs_key_find(path), a->text, b->text);
-    const struct pcs_node *next = b->children;
-    for (const struct pcs_node *one = a->children; one && next;
-         one = one->next, next = next->next) {
-        const struct pcs_node *other = one->key ? pcs_node_at(b, one->key->text) : next;
-        struct pcs_phrase inner = {""};
-        pcs_phrase_add(&inner, "%s.%s", path, one->key ? one->key->text : "");
-        if (!other || !pcs_values_are_same(inner.text, one, other))
-            return false;
-    }
-    return true;
+    pcs_value_add_meaning(path, a, &one);
+    pcs_value_add_meaning(path, b, &other);
+    return strcmp(pcs_string_text(&one), pcs_string_text(&other)) == 0;
 }

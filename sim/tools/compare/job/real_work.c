@@ -50,9 +50,8 @@ static int read_as_report(const char *directory, struct pcs_own_table *table)
     if (pcs_runs_read(directory, false, &run, &runs_n, &error) < 0 ||
         pcs_run_measure(run, &options, &error) < 0) {
         rc = error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
-    } else if (pcs_own_times_measure(run) < 0) {
-        rc = -1;
     } else {
+        pcs_own_times_measure(run);
         *table = pcs_own_table_of(run);
         table->name = NULL;
         run->recording->own = NULL;

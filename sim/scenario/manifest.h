@@ -6,8 +6,8 @@
  * all times come from files and are the same for every seed, and `seed_files` if the seed chose a
  * data file. Each is omitted if it is unknown or false.
  */
-#ifndef PCS_ANALYSIS_MANIFEST_H
-#define PCS_ANALYSIS_MANIFEST_H
+#ifndef PCS_SCENARIO_MANIFEST_H
+#define PCS_SCENARIO_MANIFEST_H
 
 #include "sim/base/version/stored_format.h"
 #include "sim/base/yaml/yaml_keys.h"

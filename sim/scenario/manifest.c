@@ -1,4 +1,4 @@
-#include "analysis/results/manifest.h"
+#include "sim/scenario/manifest.h"
 
 #include <stdio.h>
 #include <string.h>

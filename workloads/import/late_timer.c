@@ -8,6 +8,7 @@
  * variation they have in common.
  */
 #include <math.h>
+#include <stdlib.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
@@ -251,18 +252,17 @@ bool pcs_import_has_late_timer(struct pcs_import *import, const int *numbers)
     struct sample s = {.table = table,
                        .n = steps < most ? steps : most,
                        .ranks = ranks < SAMPLE_RANKS ? ranks : SAMPLE_RANKS};
-    [[gnu::cleanup(pcs_free)]] struct step *sampled = s.steps = PCS_TRY_NEW(struct step, s.n);
-    [[gnu::cleanup(pcs_free)]] double *work = s.work = PCS_TRY_NEW(double, s.ranks + s.n);
-    [[gnu::cleanup(pcs_free)]] struct shortfall *shortfalls = s.shortfalls =
-        PCS_TRY_NEW(struct shortfall, ranks);
-    import->lacks_memory |= !sampled || !work || !shortfalls;
-    if (import->lacks_memory)
-        return false;
+    s.steps = PCS_NEW(struct step, s.n);
+    s.work = PCS_NEW(double, s.ranks + s.n);
+    s.shortfalls = PCS_NEW(struct shortfall, ranks);
     for (size_t i = 0; i < s.n; i++)
         s.steps[i].number = (uint32_t)(first + pcs_import_sampled_step(i, s.n, steps));
     find_extremes(&s);
     if (group_waits(&s, s.ranks / 2 + 1) ||
         (ranks >= 4 && group_waits(&s, ranks < 12 ? 2 : s.ranks / 4)))
         name_suspects(import, &s, numbers);
+    free(s.steps);
+    free(s.work);
+    free(s.shortfalls);
     return s.short_steps > 0;
 }

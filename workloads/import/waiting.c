@@ -183,18 +183,15 @@ static bool differences_cancel(struct sample *s)
             gsl_cdf_chisq_P((ranks - 1) * steps * offsets / variances, ranks - 1) < TOTALS_CHANCE);
 }
 
-bool pcs_trace_holds_waiting(const struct pcs_delay_table *table, bool *lacks_memory)
+bool pcs_trace_holds_waiting(const struct pcs_delay_table *table)
 {
     struct sample s = {.ranks = table->ranks < SAMPLE_RANKS ? (size_t)table->ranks : SAMPLE_RANKS,
                        .steps = table->steps < SAMPLE_STEPS ? table->steps : SAMPLE_STEPS};
 
     if (table->ranks < 2)
         return true;
-    [[gnu::cleanup(pcs_free)]] double *memory = s.deviations =
-        PCS_TRY_NEW(double, (s.ranks + 4) * s.steps + s.ranks);
-    *lacks_memory |= !memory;
-    if (!memory)
-        return false;
+    [[gnu::cleanup(pcs_free)]] double *memory = PCS_NEW(double, (s.ranks + 4) * s.steps + s.ranks);
+    s.deviations = memory;
     s.medians = s.deviations + s.ranks * s.steps;
     s.spreads = s.medians + s.steps;
     s.work = s.spreads + s.steps;

@@ -95,7 +95,7 @@ static double share_refused(size_t size, enum kind kind, double lag_s)
         fill(table, rng, kind);
         if (lag_s > 0)
             synchronise(table, rng, lag_s);
-        refused += pcs_trace_holds_waiting(table, &(bool){false});
+        refused += pcs_trace_holds_waiting(table);
     }
     cr_log_info("%d x %u, kind %d, lag %g: %.2f %%", table->ranks, table->steps, kind, lag_s,
                 100 * refused / logs);

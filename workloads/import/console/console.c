@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/console/lines.h"
 #include "workloads/import/internal.h"
 
@@ -28,11 +28,6 @@ struct table {
     struct pcs_dictionary keys;
     int *ends; /* for each of the keys, the last record that has them */
 };
-
-static int refuse_memory(const struct table *t)
-{
-    return pcs_error_memory(t->sheet->error, t->sheet->file);
-}
 
 static const struct pcs_console_cell *cells_of(const struct table *t, int record)
 {
@@ -99,7 +94,7 @@ static int choose_records(struct table *t)
 
 /* ---- rows ---- */
 
-/* @return the number of the record's combination of keys, or -1 */
+/* @return the number of the record's combination of keys */
 static int find_keys(struct table *t, int record)
 {
     const struct pcs_console_cell *cells = cells_of(t, record);
@@ -112,9 +107,9 @@ static int find_keys(struct table *t, int record)
             continue;
         memcpy(keys + length, &cells[i].label, sizeof cells->label);
         length += sizeof cells->label;
-        length = (size_t)(stpcpy(keys + length, t->lines.texts + cells[i].text) + 1 - keys);
+        length = (size_t)(stpcpy(keys + length, t->lines.texts.bytes + cells[i].text) + 1 - keys);
     }
-    return pcs_dictionary_try_add(&t->keys, keys, length);
+    return pcs_dictionary_add(&t->keys, keys, length);
 }
 
 /* A record joins a row unless the row has one of its times already, or is full. */
@@ -136,7 +131,7 @@ static bool fits_row(struct table *t, int record, int row)
     return cells_n < PCS_CONSOLE_LABELS_MAX;
 }
 
-static int join_records(struct table *t)
+static void join_records(struct table *t)
 {
     struct pcs_console_record *records = t->lines.records;
 
@@ -146,8 +141,6 @@ static int join_records(struct table *t)
         if (records[i].row == LEFT_OUT)
             continue;
         const int known = t->keys.n, keys = find_keys(t, i);
-        if (keys < 0 || (keys == known && PCS_GROW(t->ends, known) < 0))
-            return refuse_memory(t);
         records[i].row = i;
         records[i].next = -1;
         if (keys < known && fits_row(t, i, records[t->ends[keys]].row)) {
@@ -157,7 +150,6 @@ static int join_records(struct table *t)
         t->repeats_steps |= t->has_steps && keys < known && records[i].row == i;
         t->ends[keys] = i;
     }
-    return 0;
 }
 
 /* Steps may start anew in each epoch, although only a line before them names the epoch. */
@@ -203,7 +195,7 @@ static int set_cell(struct table *t, const struct pcs_console_cell *cell, int li
                                    PCS_CONSOLE_LABELS_MAX);
     if (*column == 0 && (*column = pcs_sheet_add_column(t->sheet, label->name) + 1) == 0)
         return -1;
-    return pcs_sheet_set(t->sheet, *column - 1, t->lines.texts + cell->text, cell->offset);
+    return pcs_sheet_set(t->sheet, *column - 1, t->lines.texts.bytes + cell->text, cell->offset);
 }
 
 static int add_rows(struct table *t)
@@ -237,15 +229,17 @@ static int make_table(struct table *t)
                             "\"rank 0 step 3 time: 412 ms\", or --column LABEL");
         return 1;
     }
-    t->counts = calloc((size_t)t->lines.shapes.n, sizeof *t->counts);
-    t->columns = calloc((size_t)t->lines.vocabulary.names.n, sizeof *t->columns);
-    t->rows = calloc((size_t)t->lines.vocabulary.names.n, sizeof *t->rows);
-    if (!t->counts || !t->columns || !t->rows)
-        return refuse_memory(t);
-    if (choose_records(t) < 0 || join_records(t) < 0)
+    t->counts = PCS_NEW(int, t->lines.shapes.n);
+    t->columns = PCS_NEW(int, t->lines.vocabulary.names.n);
+    t->rows = PCS_NEW(int, t->lines.vocabulary.names.n);
+    t->ends = PCS_NEW(int, t->lines.records_n);
+    if (choose_records(t) < 0)
         return -1;
+    join_records(t);
     t->uses_epochs = t->repeats_steps && needs_announced_epochs(t);
-    if ((t->uses_epochs && join_records(t) < 0) || add_rows(t) < 0)
+    if (t->uses_epochs)
+        join_records(t);
+    if (add_rows(t) < 0)
         return -1;
     /* A number that starts each line and never repeats is not that of a task. */
     if (!t->has_steps && t->keys.n >= PATTERN_MIN && (size_t)t->keys.n == t->sheet->rows &&

@@ -112,8 +112,8 @@ static void count_line(struct census *census, const char *text)
         census->rows += count_numbers(text, ",;|:~^") > 0;
         return;
     }
-    if (pcs_labelled_line_read(&census->line, &census->vocabulary, text))
-        count_labelled_line(census, text);
+    pcs_labelled_line_read(&census->line, &census->vocabulary, text);
+    count_labelled_line(census, text);
 }
 
 static bool is_table(const struct census *census)

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 #define DIGITS "0123456789"
 #define LEVELS " debug info warn warning error critical "
@@ -26,7 +26,6 @@ struct scan {
     char subject[PCS_PHRASE_SIZE];         /* of a sentence whose time is still to come */
     char unit[PCS_UNIT_SIZE];              /* of a heading such as "times (ms):" */
     bool has_time_unit, has_time_fraction; /* in any value so far */
-    bool is_out_of_memory;
 };
 
 /* ---- labels ---- */
@@ -39,12 +38,7 @@ static struct pcs_console_label label_of(const struct scan *s, struct pcs_consol
 static struct pcs_console_phrase look_up(struct scan *s, const char *words,
                                          enum pcs_value_kind kind)
 {
-    struct pcs_console_phrase phrase;
-
-    if (pcs_vocabulary_find(s->vocabulary, words, kind, &phrase))
-        return phrase;
-    s->is_out_of_memory = true;
-    return (struct pcs_console_phrase){.label = -1};
+    return pcs_vocabulary_find(s->vocabulary, words, kind);
 }
 
 static struct pcs_console_label last_label(const struct scan *s)
@@ -80,18 +74,14 @@ static void drop_words(struct scan *s)
     clear_words(s);
 }
 
-/* @return the value, or NULL when there is no memory */
 static struct pcs_labelled_value *add_value(struct scan *s, struct pcs_console_phrase phrase,
                                             const char *text, const char *end)
 {
     struct pcs_labelled_line *line = s->line;
 
     clear_words(s);
-    if (s->is_out_of_memory || (line->n == line->room && PCS_GROW(line->values, line->room) < 0)) {
-        s->is_out_of_memory = true;
-        return NULL;
-    }
-    line->room += line->n == line->room;
+    if (line->n == line->room)
+        PCS_PUSH(line->values, line->room);
     struct pcs_labelled_value *value = &line->values[line->n++];
     *value = (struct pcs_labelled_value){.phrase = phrase, .offset = (int)(text - s->start) + 1};
     if (end - text < PCS_VALUE_SIZE)
@@ -160,7 +150,7 @@ static void add_count(struct scan *s, struct pcs_console_phrase phrase, const ch
     struct pcs_labelled_value *value = add_value(s, phrase, text, end);
     const char *slash = pcs_skip_blanks(end);
 
-    for (char *comma; value && (comma = strchr(value->text, ',')) != NULL;)
+    for (char *comma; (comma = strchr(value->text, ',')) != NULL;)
         memmove(comma, comma + 1, strlen(comma));
     s->next = *slash == '/' && pcs_is_digit(*pcs_skip_blanks(slash + 1))
                   ? pcs_end_of_count(pcs_skip_blanks(slash + 1))
@@ -308,8 +298,6 @@ static void read_number(struct scan *s)
     const bool takes_heading =
         !*unit && end == number && label_of(s, phrase).is_time && !label_of(s, phrase).has_unit;
     s->line->ends_in_value = !*s->next;
-    if (!value)
-        return;
     const char *stated = takes_heading ? s->unit : unit;
     strncat(value->text, stated, sizeof value->text - strlen(value->text) - 1);
     if (label_of(s, phrase).is_time) {
@@ -491,7 +479,7 @@ static void add_task(struct scan *s, const char *task)
     }
 }
 
-bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
+void pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
                             const char *text)
 {
     const struct pcs_console_prefix prefix = pcs_console_find_prefix(text);
@@ -503,7 +491,7 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
         add_value(&s, look_up(&s, "host", PCS_VALUE_TEXT), prefix.host,
                   prefix.host + prefix.host_length);
     add_prefix(&s, "local_rank", prefix.local_rank);
-    while (*(s.next = pcs_skip_blanks(s.next)) && !s.is_out_of_memory) {
+    while (*(s.next = pcs_skip_blanks(s.next))) {
         if (pcs_starts_number(s.next)) {
             read_number(&s);
         } else if (pcs_is_letter(*s.next)) {
@@ -519,5 +507,4 @@ bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
     keep_other_units(&s);
     name_lone_time(&s);
     add_task(&s, prefix.task);
-    return !s.is_out_of_memory;
 }

@@ -47,10 +47,9 @@ struct pcs_vocabulary {
     struct pcs_console_label *labels;   /**< one for each name */
 };
 
-/** @param words  separated by single blanks, and shorter than PCS_PHRASE_SIZE
- *  @return whether there is memory */
-bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
-                         enum pcs_value_kind kind, struct pcs_console_phrase *phrase);
+/** @param words  separated by single blanks, and shorter than PCS_PHRASE_SIZE */
+struct pcs_console_phrase pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
+                                              enum pcs_value_kind kind);
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary);
 
 #define PCS_VALIDATION_WORDS " val valid validate validation validating eval evaluation test "
@@ -77,9 +76,8 @@ struct pcs_labelled_line {
     int reversed;       /**< the offset of a time that comes before its label, or 0 */
 };
 
-/** @param text  a clean line, without its end
- *  @return whether there is memory */
-bool pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
+/** @param text  a clean line, without its end */
+void pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
                             const char *text);
 
 #endif

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 
 #define LINE_BYTES_MAX (1 << 20)
 #define RECORD_VALUES_MAX PCS_CONSOLE_LABELS_MAX
@@ -18,7 +17,6 @@ struct reading {
     struct pcs_console_lines *lines;
     struct pcs_sheet *sheet;
     FILE *in;
-    size_t texts_room;
     char *text;
     int number; /* of the line */
     bool is_unterminated;
@@ -28,11 +26,6 @@ struct reading {
     int epochs;
     char epoch[PCS_VALUE_SIZE]; /* the last one that was announced */
 };
-
-static int refuse_memory(const struct reading *r)
-{
-    return pcs_error_memory(r->sheet->error, r->sheet->file);
-}
 
 static const struct pcs_console_label *label_of(const struct reading *r, int value)
 {
@@ -81,24 +74,13 @@ static bool has_time(const struct reading *r, bool has_step)
 static int add_cell(struct reading *r, const struct pcs_labelled_value *value)
 {
     struct pcs_console_lines *lines = r->lines;
-    const size_t size = strlen(value->text) + 1;
 
     if (lines->cells_n == PCS_SHEET_CELLS_MAX)
         return pcs_sheet_refuse_at(r->sheet, r->number, 1, "too many cells, expected at most %zu",
                                    PCS_SHEET_CELLS_MAX);
-    if (lines->texts_n + size > r->texts_room) {
-        r->texts_room = 2 * (lines->texts_n + size);
-        char *texts = realloc(lines->texts, r->texts_room);
-        if (!texts)
-            return refuse_memory(r);
-        lines->texts = texts;
-    }
-    if (PCS_GROW(lines->cells, lines->cells_n) < 0)
-        return refuse_memory(r);
-    lines->cells[lines->cells_n++] =
-        (struct pcs_console_cell){lines->texts_n, value->phrase.label, value->offset};
-    memcpy(lines->texts + lines->texts_n, value->text, size);
-    lines->texts_n += size;
+    *PCS_PUSH(lines->cells, lines->cells_n) =
+        (struct pcs_console_cell){lines->texts.length, value->phrase.label, value->offset};
+    pcs_string_add_bytes(&lines->texts, value->text, strlen(value->text) + 1);
     return 0;
 }
 
@@ -120,14 +102,12 @@ static int close_record(struct reading *r)
         return pcs_sheet_refuse_at(r->sheet, r->number, r->line.reversed,
                                    "a time before its label, expected lines such as "
                                    "\"rank 0 step 3 compute: 412 ms\"");
-    record.shape = pcs_dictionary_try_add(&lines->shapes, shape, (size_t)r->n * sizeof *shape);
-    if (record.shape < 0 || PCS_GROW(lines->records, lines->records_n) < 0)
-        return refuse_memory(r);
+    record.shape = pcs_dictionary_add(&lines->shapes, shape, (size_t)r->n * sizeof *shape);
     for (int i = 0; i < r->n; i++) {
         if (add_cell(r, r->values[i]) < 0)
             return -1;
     }
-    lines->records[lines->records_n++] = record;
+    *PCS_PUSH(lines->records, lines->records_n) = record;
     return 0;
 }
 
@@ -210,12 +190,12 @@ static bool is_last_record_cut(const struct reading *r)
     const struct pcs_console_record *last = &lines->records[lines->records_n - 1];
     const struct pcs_console_cell *cell = &lines->cells[lines->cells_n - 1];
     const bool may_be_cut = r->line.ends_in_value && lines->vocabulary.labels[cell->label].is_time;
-    const char *text = lines->texts + cell->text;
+    const char *text = lines->texts.bytes + cell->text;
 
     for (const struct pcs_console_record *other = lines->records; other < last; other++) {
         const size_t same = other->first + (size_t)other->n - 1;
         if (other->shape == last->shape &&
-            (!may_be_cut || strlen(lines->texts + lines->cells[same].text) <= strlen(text)))
+            (!may_be_cut || strlen(lines->texts.bytes + lines->cells[same].text) <= strlen(text)))
             return false;
     }
     return lines->records_n > 1 && (last->has_step || last[-1].shape == last->shape);
@@ -241,8 +221,7 @@ static int read_lines(struct reading *r)
 
     while (read_line(r)) {
         const int before = lines->records_n;
-        if (!pcs_labelled_line_read(&r->line, &lines->vocabulary, r->text))
-            return refuse_memory(r);
+        pcs_labelled_line_read(&r->line, &lines->vocabulary, r->text);
         r->n = 0;
         const int rc = r->line.is_validation ? 0 : add_records(r);
         if (rc < 0 || (rc > 0 && has_role(r, PCS_LOG_STEP)))
@@ -275,5 +254,5 @@ void pcs_console_lines_fini(struct pcs_console_lines *lines)
     pcs_dictionary_fini(&lines->shapes);
     free(lines->records);
     free(lines->cells);
-    free(lines->texts);
+    pcs_string_fini(&lines->texts);
 }

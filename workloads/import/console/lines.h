@@ -5,6 +5,7 @@
 #define PCS_WORKLOADS_IMPORT_CONSOLE_LINES_H
 
 #include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/text/growing_string.h"
 #include "workloads/import/console/labels.h"
 
 /** The most labels in the lines with times. Further ones are dropped, unless they are needed. */
@@ -30,8 +31,8 @@ struct pcs_console_lines {
     struct pcs_vocabulary vocabulary;
     struct pcs_console_record *records;
     struct pcs_console_cell *cells;
-    char *texts;
-    size_t cells_n, texts_n;
+    struct pcs_string texts; /**< of the cells, each followed by a zero byte */
+    size_t cells_n;
     int records_n;
     struct pcs_dictionary shapes;
 };

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/console/labels.h"
 
 #define NAME_SIZE (PCS_PHRASE_SIZE + 8)
@@ -76,20 +76,16 @@ static void name_quantity(const char *words, enum pcs_value_kind kind, char name
         strcpy(name, timer);
 }
 
-/* @return the number of the label, or -1 */
+/* @return the number of the label */
 static int add_label(struct pcs_vocabulary *vocabulary, char *name, enum pcs_value_kind kind)
 {
-    const int known = vocabulary->names.n;
+    int known = vocabulary->names.n;
 
     for (char *blank = name; (blank = strchr(blank, ' ')) != NULL;)
         *blank = '_';
-    if (PCS_GROW(vocabulary->labels, known) < 0)
-        return -1;
-    const int i = pcs_dictionary_try_add(&vocabulary->names, name, strlen(name));
-    if (i < 0)
-        return -1;
-    struct pcs_console_label *label = &vocabulary->labels[i];
+    const int i = pcs_dictionary_add_text(&vocabulary->names, name);
     if (i == known) {
+        struct pcs_console_label *label = PCS_PUSH(vocabulary->labels, known);
         const struct pcs_log_name read = pcs_log_name_read(name);
         *label = (struct pcs_console_label){.name = pcs_dictionary_key(&vocabulary->names, i),
                                             .role = read.role,
@@ -99,11 +95,12 @@ static int add_label(struct pcs_vocabulary *vocabulary, char *name, enum pcs_val
         label->is_time =
             label->is_chosen || pcs_log_is_duration(read.role) || read.role == PCS_LOG_VALUE;
     }
-    label->is_time |= kind == PCS_VALUE_TIME && label->role == PCS_LOG_OTHER;
+    vocabulary->labels[i].is_time |=
+        kind == PCS_VALUE_TIME && vocabulary->labels[i].role == PCS_LOG_OTHER;
     return i;
 }
 
-static bool read_phrase(struct pcs_vocabulary *vocabulary, const char *words,
+static void read_phrase(struct pcs_vocabulary *vocabulary, const char *words,
                         enum pcs_value_kind kind, struct pcs_console_phrase *phrase)
 {
     const char *key = kind == PCS_VALUE_WHOLE || kind == PCS_VALUE_TEXT ? find_key(words) : NULL;
@@ -117,28 +114,23 @@ static bool read_phrase(struct pcs_vocabulary *vocabulary, const char *words,
         name_quantity(words, kind, name);
     }
     phrase->label = add_label(vocabulary, name, kind);
-    return phrase->label >= 0;
 }
 
-bool pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
-                         enum pcs_value_kind kind, struct pcs_console_phrase *phrase)
+struct pcs_console_phrase pcs_vocabulary_find(struct pcs_vocabulary *vocabulary, const char *words,
+                                              enum pcs_value_kind kind)
 {
     const size_t length = strlen(words);
     char spelling[PCS_PHRASE_SIZE + 1];
 
     memcpy(spelling, words, length + 1);
     spelling[length] = (char)kind;
-    const int i = pcs_dictionary_find(&vocabulary->spellings, spelling, length + 1);
-    if (i >= 0) {
-        *phrase = vocabulary->phrases[i];
-        return true;
+    int known = vocabulary->spellings.n;
+    const int i = pcs_dictionary_add(&vocabulary->spellings, spelling, length + 1);
+    if (i == known) {
+        PCS_PUSH(vocabulary->phrases, known)->number = i;
+        read_phrase(vocabulary, words, kind, &vocabulary->phrases[i]);
     }
-    *phrase = (struct pcs_console_phrase){.number = vocabulary->spellings.n};
-    if (!read_phrase(vocabulary, words, kind, phrase) ||
-        PCS_GROW(vocabulary->phrases, phrase->number) < 0)
-        return false;
-    vocabulary->phrases[phrase->number] = *phrase;
-    return pcs_dictionary_try_add(&vocabulary->spellings, spelling, length + 1) >= 0;
+    return vocabulary->phrases[i];
 }
 
 void pcs_vocabulary_fini(struct pcs_vocabulary *vocabulary)

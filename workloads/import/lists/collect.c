@@ -6,50 +6,38 @@
 #include <string.h>
 
 #include "sim/base/csv/cell.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/lists/lists.h"
 
 void pcs_lists_fini(struct pcs_lists *lists)
 {
     free(lists->items);
     free(lists->objects);
-    free(lists->pool);
+    pcs_string_fini(&lists->pool);
     free(lists->key_roles);
     pcs_dictionary_fini(&lists->key_names);
     *lists = (struct pcs_lists){};
 }
 
-/* @return the position of the copy, which is 0 only when there is no memory */
+/* @return the position of the copy, which is never 0 */
 static size_t keep(struct pcs_lists *lists, const char *text)
 {
-    const size_t size = strlen(text) + 1, position = lists->pool_n > 0 ? lists->pool_n : 1;
-
-    if (position + size > lists->pool_room) {
-        char *pool = realloc(lists->pool, 2 * (position + size));
-        lists->is_out_of_memory |= !pool;
-        if (!pool)
-            return 0;
-        lists->pool = pool;
-        lists->pool_room = 2 * (position + size);
-    }
-    memcpy(lists->pool + position, text, size);
-    lists->pool_n = position + size;
+    if (lists->pool.length == 0)
+        pcs_string_add_bytes(&lists->pool, "", 1);
+    const size_t position = lists->pool.length;
+    pcs_string_add_bytes(&lists->pool, text, strlen(text) + 1);
     return position;
 }
 
 static enum pcs_log_role role_of_key(struct pcs_lists *lists)
 {
-    const int known = lists->key_names.n;
-    const int i = pcs_dictionary_try_add(&lists->key_names, lists->key, strlen(lists->key));
+    int known = lists->key_names.n;
+    const int i = pcs_dictionary_add_text(&lists->key_names, lists->key);
 
-    if (i < 0 || (i == known && PCS_GROW(lists->key_roles, known) < 0)) {
-        lists->is_out_of_memory = true;
-        return PCS_LOG_OTHER;
-    }
     if (i == known)
-        lists->key_roles[i] = pcs_log_has_word(lists->key, " unit units ")
-                                  ? PCS_LOG_UNIT
-                                  : pcs_log_name_read(lists->key).role;
+        *PCS_PUSH(lists->key_roles, known) = pcs_log_has_word(lists->key, " unit units ")
+                                                 ? PCS_LOG_UNIT
+                                                 : pcs_log_name_read(lists->key).role;
     return lists->key_roles[i];
 }
 
@@ -72,17 +60,16 @@ static void add_element(struct pcs_lists *lists, struct pcs_list_level *level, c
 
     if (level->elements++ == 0 &&
         (pcs_cell_read_number(text, &number) || pcs_cell_is_missing(text))) {
-        lists->is_out_of_memory |= PCS_GROW(lists->items, lists->n) < 0;
-        if (lists->is_out_of_memory)
-            return;
         lists->path[level->path_length] = '\0';
         const size_t path = keep(lists, lists->path);
         level->list = lists->n;
-        lists->items[lists->n++] = (struct pcs_list){
-            .path = path, .values = lists->pool_n, .object = level->object, .line = line};
+        *PCS_PUSH(lists->items, lists->n) = (struct pcs_list){
+            .path = path, .values = lists->pool.length, .object = level->object, .line = line};
     }
-    if (level->list >= 0 && keep(lists, text) > 0)
+    if (level->list >= 0) {
+        keep(lists, text);
         lists->items[level->list].n++;
+    }
 }
 
 static void extend_path(struct pcs_lists *lists, struct pcs_list_level *level, const char *name)
@@ -101,7 +88,7 @@ static void open_level(struct pcs_lists *lists, struct pcs_list_level *outer, bo
                                    .list = -1,
                                    .lists_before = lists->n,
                                    .path_length = outer ? outer->path_length : 0,
-                                   .pool_before = lists->pool_n};
+                                   .pool_before = lists->pool.length};
     char position[24];
 
     if (outer && !outer->is_array) {
@@ -113,14 +100,11 @@ static void open_level(struct pcs_lists *lists, struct pcs_list_level *outer, bo
     if (outer)
         outer->elements++;
     if (!is_array) {
-        lists->is_out_of_memory |= PCS_GROW(lists->objects, lists->objects_n) < 0;
-        if (lists->is_out_of_memory)
-            return;
-        lists->objects[lists->objects_n] =
+        *PCS_PUSH(lists->objects, lists->objects_n) =
             (struct pcs_list_object){.parent = level.object,
                                      .path_length = level.path_length,
                                      .is_record = !outer || outer->is_array};
-        level.object = lists->objects_n++;
+        level.object = lists->objects_n - 1;
     }
     lists->levels[lists->depth - 1] = level;
 }
@@ -129,7 +113,7 @@ static void close_level(struct pcs_lists *lists, const struct pcs_list_level *le
 {
     if (!level->is_array && lists->n == level->lists_before) {
         lists->objects_n = level->object;
-        lists->pool_n = level->pool_before;
+        lists->pool.length = level->pool_before;
     }
 }
 
@@ -139,7 +123,7 @@ void pcs_lists_add_token(struct pcs_lists *lists, enum pcs_json_token token, con
     const int change = pcs_json_depth_change(token);
     struct pcs_list_level *level = lists->depth > 0 ? &lists->levels[lists->depth - 1] : NULL;
 
-    if (lists->is_out_of_memory || token == PCS_JSON_END)
+    if (token == PCS_JSON_END)
         return;
     if (change > 0 && level && level->list >= 0 && lists->ignored_depth == 0) {
         add_element(lists, level, "[...]", line); /* which is refused in a list of times */

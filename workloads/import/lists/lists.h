@@ -38,12 +38,10 @@ struct pcs_lists {
     struct pcs_list *items;
     struct pcs_list_object *objects;
     int n, objects_n;
-    char *pool;
-    size_t pool_n, pool_room;
+    struct pcs_string pool;
     bool has_timed_records; /**< the records have a time of their own, beside the lists */
     bool has_step;          /**< the records have the number of a step */
     bool has_other_columns; /**< there are several records, with more than ranks and steps */
-    bool is_out_of_memory;
 
     /* The position in the file. */
     struct pcs_list_level {

@@ -36,7 +36,7 @@ static void find_keys(const struct pcs_lists *lists, int object, struct pcs_list
         const struct pcs_list_object *o = &lists->objects[object];
         for (int role = 0; role < PCS_LOG_KEYS; role++) {
             if (!meaning->keys[role] && o->keys[role] > 0)
-                meaning->keys[role] = lists->pool + o->keys[role];
+                meaning->keys[role] = lists->pool.bytes + o->keys[role];
         }
         if (meaning->owner < 0 &&
             (o->is_record || o->keys[PCS_LOG_RANK] > 0 || o->keys[PCS_LOG_LOCAL_RANK] > 0))
@@ -110,7 +110,7 @@ void pcs_list_find_meaning(const struct pcs_lists *lists, int list, const char *
 
     *meaning = (struct pcs_list_meaning){.owner = -1};
     find_keys(lists, item->object, meaning);
-    find_name(lists->pool + item->path,
+    find_name(lists->pool.bytes + item->path,
               meaning->owner < 0 ? 0 : lists->objects[meaning->owner].path_length, column, meaning);
     if (!column && pcs_log_has_word(meaning->name, " durations latencies ")) {
         replace(meaning->name, "durations", "duration");
@@ -131,7 +131,7 @@ void pcs_list_find_meaning(const struct pcs_lists *lists, int list, const char *
 bool pcs_lists_are_wanted(const struct pcs_lists *lists, const struct pcs_import_options *options,
                           bool takes_any)
 {
-    for (int i = 0; i < lists->n && !lists->is_out_of_memory; i++) {
+    for (int i = 0; i < lists->n; i++) {
         struct pcs_list_meaning meaning;
         if (lists->items[i].n < 2)
             continue;
@@ -143,5 +143,5 @@ bool pcs_lists_are_wanted(const struct pcs_lists *lists, const struct pcs_import
         if (takes_any && !lists->has_timed_records && !lists->has_other_columns)
             return true;
     }
-    return lists->is_out_of_memory;
+    return false;
 }

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/lists/lists.h"
 
 #define COLUMNS_MAX 256
@@ -66,7 +67,7 @@ static bool is_better(const struct table *t, int list, int other)
     return more != 0 && n > 1 && other_n > 1 ? more > 0 : n > other_n;
 }
 
-static int add_member(struct table *t, int list)
+static void add_member(struct table *t, int list)
 {
     struct pcs_list_meaning meaning;
     char key[3 * PCS_LISTS_PATH_SIZE];
@@ -74,19 +75,16 @@ static int add_member(struct table *t, int list)
 
     pcs_list_find_meaning(t->lists, list, t->import->options->column, &meaning);
     snprintf(key, sizeof key, "%d/%s/%s", meaning.owner, meaning.rank, meaning.number);
-    const int i = pcs_dictionary_try_add(&t->group_keys, key, strlen(key));
-    const int name = pcs_dictionary_try_add(&t->names, meaning.name, strlen(meaning.name));
+    const int i = pcs_dictionary_add_text(&t->group_keys, key);
+    const int name = pcs_dictionary_add_text(&t->names, meaning.name);
     t->members[list] = (struct member){-1, name, meaning.role, meaning.is_time, meaning.unit};
-    if (i < 0 || name < 0)
-        return pcs_import_refuse_memory(t->import);
     struct group *group = &t->groups[i];
     if (i == known) {
         *group = (struct group){list, list, list};
-        return 0;
+        return;
     }
     group->last = t->members[group->last].next = list;
     group->main = is_better(t, list, group->main) ? list : group->main;
-    return 0;
 }
 
 /* ---- rows ---- */
@@ -176,7 +174,7 @@ static enum pcs_log_role read_number(struct table *t, int list, const struct pcs
 {
     const struct pcs_import_options *options = t->import->options;
     const struct pcs_list *item = &t->lists->items[list];
-    const char *path = t->lists->pool + item->path;
+    const char *path = t->lists->pool.bytes + item->path;
     const bool is_named = m->numbers_ranks;
     const bool lists_name_rank = m->rank[0] || m->keys[PCS_LOG_RANK];
     const bool has_rank = lists_name_rank || m->keys[PCS_LOG_LOCAL_RANK] || is_file_of_rank(t);
@@ -234,7 +232,7 @@ static int add_lists(struct table *t, struct sources *sources, const struct grou
     for (int i = group->first; i >= 0; i = t->members[i].next) {
         const struct pcs_list *list = &t->lists->items[i];
         const struct source source = {
-            .list = i, .text = t->lists->pool + list->values, .unit = t->members[i].unit};
+            .list = i, .text = t->lists->pool.bytes + list->values, .unit = t->members[i].unit};
         if (list->n != main->n ? leave_out(t, i, group->main) < 0
                                : add_source(t, sources, name_of(t, i), source, list->line) < 0)
             return -1;
@@ -287,8 +285,7 @@ static int fill(struct table *t)
     bool has_times = false;
 
     for (int i = 0; i < t->lists->n; i++) {
-        if (add_member(t, i) < 0)
-            return -1;
+        add_member(t, i);
         has_times |= t->members[i].is_time;
     }
     for (const struct group *group = t->groups; group < t->groups + t->group_keys.n; group++) {
@@ -304,8 +301,6 @@ static int fill(struct table *t)
 int pcs_lists_make_table(const struct pcs_lists *lists, struct pcs_import *import,
                          struct pcs_sheet *sheet)
 {
-    if (lists->is_out_of_memory)
-        return pcs_import_refuse_memory(import);
     if (lists->depth > 0)
         return pcs_sheet_refuse_at(
             sheet, lists->items[lists->n - 1].line, 1,
@@ -313,12 +308,12 @@ int pcs_lists_make_table(const struct pcs_lists *lists, struct pcs_import *impor
     struct table t = {.lists = lists,
                       .import = import,
                       .sheet = sheet,
-                      .members = calloc((size_t)lists->n, sizeof *t.members),
-                      .groups = calloc((size_t)lists->n, sizeof *t.groups)};
+                      .members = PCS_NEW(struct member, lists->n),
+                      .groups = PCS_NEW(struct group, lists->n)};
     sheet->separator = ',';
     sheet->has_header = true;
     sheet->header_line = 1;
-    const int rc = t.members && t.groups ? fill(&t) : pcs_import_refuse_memory(import);
+    const int rc = fill(&t);
     free(t.members);
     free(t.groups);
     pcs_dictionary_fini(&t.names);

@@ -2,9 +2,9 @@
  * Words the refusal of a log whose own times are in doubt, with the options that would settle it.
  */
 #include <stdcountof.h>
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/import/logs/kinds.h"
 
 /* A refusal offers at most so many sums. */
@@ -25,17 +25,13 @@ static bool is_possible(const struct pcs_logs *logs, const struct pcs_kinds *k, 
     if (!own.plus || pcs_logs_find_fault(logs, k, own) ||
         (k->blocked && pcs_sum_follows(logs, own, pcs_sum_of(k->blocked))))
         return false;
-    double *seconds = calloc(cells, sizeof *seconds);
-    bool is_good = seconds;
-    logs->import->lacks_memory |= !seconds;
-    for (size_t cell = 0; is_good && cell < cells; cell++) {
+    [[gnu::cleanup(pcs_free)]] double *seconds = PCS_NEW(double, cells);
+    for (size_t cell = 0; cell < cells; cell++) {
         seconds[cell] = pcs_sum_at(logs, own, cell);
-        is_good = !(seconds[cell] < -1e-12);
+        if (seconds[cell] < -1e-12)
+            return false;
     }
-    is_good =
-        is_good && (own.minus || adds_untimed || !pcs_import_finds_waiting(logs->import, seconds));
-    free(seconds);
-    return is_good;
+    return own.minus || adds_untimed || !pcs_import_finds_waiting(logs->import, seconds);
 }
 
 static void add_once(struct pcs_words *offers, const char *text)

@@ -76,19 +76,16 @@ static void examine_phase(const struct pcs_logs *logs, int metric, double step_s
 }
 
 /* Under DDP the backward pass includes the waiting, so it is longest on the fast ranks. */
-int pcs_logs_find_slow_phases(const struct pcs_logs *logs)
+void pcs_logs_find_slow_phases(const struct pcs_logs *logs)
 {
     const uint64_t phases =
         pcs_metrics_with_role(logs, PCS_LOG_DATA) | pcs_metrics_with_role(logs, PCS_LOG_FORWARD) |
         pcs_metrics_with_role(logs, PCS_LOG_OPTIMIZER) | pcs_metrics_with_role(logs, PCS_LOG_PART);
 
     if (!phases)
-        return 0;
-    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_TRY_NEW(double, logs->import->ranks.n);
-    if (!means_s)
-        return pcs_import_refuse_memory(logs->import);
+        return;
+    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_NEW(double, logs->import->ranks.n);
     const double step_s = pcs_sum_mean(logs, logs->own);
     for (int i = -1; (i = pcs_next_metric(phases, i)) >= 0;)
         examine_phase(logs, i, step_s, means_s);
-    return 0;
 }

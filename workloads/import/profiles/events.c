@@ -147,8 +147,8 @@ static void skip_array(struct pcs_json *json)
         depth += pcs_json_depth_change(token);
 }
 
-/* The rest of the array of events. @return whether @p take could go on */
-static bool read_events(struct pcs_json *json, pcs_event_function *take, void *context,
+/* The rest of the array of events. */
+static void read_events(struct pcs_json *json, pcs_event_function *take, void *context,
                         struct pcs_events_header *header)
 {
     enum pcs_json_token token;
@@ -159,13 +159,11 @@ static bool read_events(struct pcs_json *json, pcs_event_function *take, void *c
         if (token != PCS_JSON_OBJECT)
             continue;
         read_event(json, &event);
-        if (!take(context, &event))
-            return false;
+        take(context, &event);
     }
-    return true;
 }
 
-bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
+void pcs_events_read(FILE *in, pcs_event_function *take, void *context,
                      struct pcs_events_header *header)
 {
     enum pcs_json_token token;
@@ -179,8 +177,7 @@ bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
         token = pcs_json_next(&json);
         depth += (token == PCS_JSON_OBJECT) - (token == PCS_JSON_OBJECT_END);
         if (token == PCS_JSON_ARRAY && (depth == 0 || strcmp(key, "traceEvents") == 0)) {
-            if (!read_events(&json, take, context, header))
-                return false;
+            read_events(&json, take, context, header);
         } else if (token == PCS_JSON_ARRAY) {
             skip_array(&json);
         } else if (token == PCS_JSON_WORD && strcmp(key, "rank") == 0) {
@@ -193,5 +190,4 @@ bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
             copy(&json, key, sizeof key);
     } while (token != PCS_JSON_END && depth > 0);
     header->is_whole = token == PCS_JSON_OBJECT_END;
-    return true;
 }

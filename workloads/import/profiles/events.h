@@ -40,11 +40,10 @@ struct pcs_events_header {
     bool is_whole; /**< an object with its end */
 };
 
-/** @return whether @p context can go on */
-typedef bool pcs_event_function(void *context, const struct pcs_event *event);
+typedef void pcs_event_function(void *context, const struct pcs_event *event);
 
-/** Read a file, event by event. Blocks. @return whether @p take could always go on */
-bool pcs_events_read(FILE *in, pcs_event_function *take, void *context,
+/** Read a file, event by event. Blocks. */
+void pcs_events_read(FILE *in, pcs_event_function *take, void *context,
                      struct pcs_events_header *header);
 
 #endif

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/names.h"
 #include "workloads/import/profiles/events.h"
@@ -53,22 +53,17 @@ struct horovod {
 
 static struct tensor *find_tensor(struct horovod *h, int64_t process)
 {
-    const int i = pcs_dictionary_try_add(&h->processes, &process, sizeof process);
+    const int i = pcs_dictionary_add(&h->processes, &process, sizeof process);
 
-    if (i < 0 || ((size_t)i == h->tensors_n && PCS_GROW(h->tensors, h->tensors_n) < 0))
-        return NULL;
     if ((size_t)i == h->tensors_n)
-        h->tensors[h->tensors_n++] = (struct tensor){.first_tick = NAN, .last_tick = NAN};
+        *PCS_PUSH(h->tensors, h->tensors_n) = (struct tensor){.first_tick = NAN, .last_tick = NAN};
     return &h->tensors[i];
 }
 
-static bool add_moment(struct horovod *h, const struct tensor *tensor, double at_us, int rank)
+static void add_moment(struct horovod *h, const struct tensor *tensor, double at_us, int rank)
 {
-    if (PCS_GROW(h->moments, h->moments_n) < 0)
-        return false;
-    h->moments[h->moments_n++] =
+    *PCS_PUSH(h->moments, h->moments_n) =
         (struct moment){at_us, at_us, (uint32_t)(tensor - h->tensors), tensor->step, rank};
-    return true;
 }
 
 static void begin(struct horovod *h, struct tensor *tensor, const char *name)
@@ -80,32 +75,29 @@ static void begin(struct horovod *h, struct tensor *tensor, const char *name)
     h->is_horovod |= tensor->is_negotiated || tensor->is_reduced;
 }
 
-static bool end(struct horovod *h, struct tensor *tensor, double at_us)
+static void end(struct horovod *h, struct tensor *tensor, double at_us)
 {
     tensor->depth -= tensor->depth > 0;
     if (tensor->depth > 0 || !tensor->is_reduced)
-        return true;
+        return;
     tensor->is_reduced = false;
-    const bool is_good = add_moment(h, tensor, at_us, DONE);
+    add_moment(h, tensor, at_us, DONE);
     if (tensor->step++ > 0)
         tensor->log_intervals += log(fmax(at_us - tensor->last_done, 1));
     tensor->skew_us += fmax(tensor->last_tick - tensor->first_tick, 0);
     tensor->first_tick = tensor->last_tick = NAN;
     tensor->last_done = at_us;
-    return is_good;
 }
 
-static bool take(void *context, const struct pcs_event *event)
+static void take(void *context, const struct pcs_event *event)
 {
     struct horovod *h = context;
     const bool is_tick = event->phase == 'X' && isdigit((unsigned char)event->name[0]);
 
     if (event->category[0] ||
         (event->phase != 'B' && event->phase != 'E' && event->phase != 'M' && !is_tick))
-        return true;
+        return;
     struct tensor *tensor = find_tensor(h, event->process);
-    if (!tensor)
-        return false;
     if (event->shape_elements > 0) {
         tensor->elements = event->shape_elements;
         tensor->element_bytes = event->element_bytes;
@@ -117,14 +109,14 @@ static bool take(void *context, const struct pcs_event *event)
     if (event->phase == 'B')
         begin(h, tensor, event->name);
     if (event->phase == 'E')
-        return end(h, tensor, event->start_us);
+        end(h, tensor, event->start_us);
     if (!is_tick || !tensor->is_negotiated)
-        return true;
+        return;
     const int rank = (int)fmin(strtod(event->name, NULL), PCS_IMPORT_RANKS_MAX);
     tensor->first_tick = fmin(tensor->first_tick, event->start_us);
     tensor->last_tick = fmax(tensor->last_tick, event->start_us);
     h->ranks = rank >= h->ranks ? rank + 1 : h->ranks;
-    return add_moment(h, tensor, event->start_us, rank);
+    add_moment(h, tensor, event->start_us, rank);
 }
 
 /* How much of the run a tensor's usual interval accounts for; little if it comes in bursts. */
@@ -242,8 +234,9 @@ static int add_times(struct horovod *h, struct cell *cells, const char *file,
                 .seconds = (row[rank].last - from - row[rank].excluded_us) / 1e6,
                 .rank = pcs_import_rank(import, name),
                 .file = file};
-            if (time.rank < 0 || pcs_import_add(import, &time) < 0)
+            if (time.rank < 0)
                 return -1;
+            pcs_import_add(import, &time);
         }
         import->steps_s += (row[h->ranks].last - from) / 1e6;
         import->steps_n++;
@@ -273,8 +266,8 @@ static int add_steps(struct horovod *h, const char *file, struct pcs_import *imp
                                  "a timeline of %u step%s, expected two at least, as the first "
                                  "one's start is not known",
                                  h->steps, h->steps == 1 ? "" : "s");
-    struct cell *steps = calloc(h->steps * ((size_t)h->ranks + 1), sizeof *steps);
-    const int rc = steps ? add_times(h, steps, file, import) : pcs_import_refuse_memory(import);
+    struct cell *steps = PCS_NEW(struct cell, h->steps * ((size_t)h->ranks + 1));
+    const int rc = add_times(h, steps, file, import);
     free(steps);
     if (rc == 0 && import->times_n == before)
         return pcs_import_refuse(import, file,
@@ -292,9 +285,9 @@ int pcs_horovod_read(struct pcs_import *import, const char *file, FILE *in)
 {
     struct horovod h = {0};
     struct pcs_events_header header;
-    const int rc = pcs_events_read(in, take, &h, &header) ? add_steps(&h, file, import)
-                                                          : pcs_import_refuse_memory(import);
 
+    pcs_events_read(in, take, &h, &header);
+    const int rc = add_steps(&h, file, import);
     pcs_dictionary_fini(&h.processes);
     free(h.tensors);
     free(h.moments);

@@ -16,82 +16,84 @@
 /* ---- events -----------------------------------------------------------------------------------
  */
 
-static bool take_device_work(struct pcs_kineto *k, const struct pcs_event *event)
+static void take_device_work(struct pcs_kineto *k, const struct pcs_event *event)
 {
     const double end = event->start_us + event->length_us;
     const bool is_copy = pcs_starts_with(event->category, "gpu_mem");
 
     if ((event->collective[0] && !is_copy) || strstr(event->name, "nccl") ||
         strstr(event->name, "rccl") || strstr(event->name, "msccl"))
-        return PCS_KINETO_ADD(k, collectives, pcs_kineto_describe(event));
-    if (event->start_us == 0 && end == 0)
-        return PCS_KINETO_ADD(k, untimed, event->correlation);
-    return PCS_KINETO_ADD(k, kernels,
-                          (struct pcs_kineto_kernel){event->correlation, event->start_us, end});
+        PCS_KINETO_ADD(k, collectives, pcs_kineto_describe(event));
+    else if (event->start_us == 0 && end == 0)
+        PCS_KINETO_ADD(k, untimed, event->correlation);
+    else
+        PCS_KINETO_ADD(k, kernels,
+                       (struct pcs_kineto_kernel){event->correlation, event->start_us, end});
 }
 
-static bool take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
+static void take_annotation(struct pcs_kineto *k, const struct pcs_event *event)
 {
     const double end = event->start_us + event->length_us;
     struct pcs_kineto_step step = {.start = event->start_us, .end = end};
 
     k->calls_nccl |= pcs_starts_with(event->name, "nccl:");
-    if (pcs_starts_with(event->name, "gloo:"))
-        return PCS_KINETO_ADD(k, gloo, pcs_kineto_describe(event));
-    if (pcs_starts_with(event->name, "nccl:") || pcs_starts_with(event->name, "c10d::") ||
-        pcs_starts_with(event->name, "record_param_comms"))
-        return PCS_KINETO_ADD(k, calls, pcs_kineto_describe(event));
-    if (pcs_starts_with(event->name, "autograd::engine::evaluate_function"))
-        return PCS_KINETO_ADD(k, backwards, (struct pcs_kineto_span){step.start, end});
-    if (pcs_starts_with(event->name, "DistributedDataParallel.forward"))
-        return PCS_KINETO_ADD(k, forwards, (struct pcs_kineto_span){step.start, end});
-    if (pcs_starts_with(event->name, "ProfilerStep#")) {
+    if (pcs_starts_with(event->name, "gloo:")) {
+        PCS_KINETO_ADD(k, gloo, pcs_kineto_describe(event));
+    } else if (pcs_starts_with(event->name, "nccl:") || pcs_starts_with(event->name, "c10d::") ||
+               pcs_starts_with(event->name, "record_param_comms")) {
+        PCS_KINETO_ADD(k, calls, pcs_kineto_describe(event));
+    } else if (pcs_starts_with(event->name, "autograd::engine::evaluate_function")) {
+        PCS_KINETO_ADD(k, backwards, (struct pcs_kineto_span){step.start, end});
+    } else if (pcs_starts_with(event->name, "DistributedDataParallel.forward")) {
+        PCS_KINETO_ADD(k, forwards, (struct pcs_kineto_span){step.start, end});
+    } else if (pcs_starts_with(event->name, "ProfilerStep#")) {
         k->loop_thread = event->thread;
         step.number = (double)strtoll(strchr(event->name, '#') + 1, NULL, 10);
-        return PCS_KINETO_ADD(k, steps, step);
+        PCS_KINETO_ADD(k, steps, step);
+    } else if (pcs_starts_with(event->name, "Optimizer.step#")) {
+        k->loop_thread = event->thread;
+        k->has_sharded_optimizer |= strstr(event->name, "#ZeroRedundancyOptimizer") != NULL;
+        if (!k->optimizer[0])
+            stpcpy(k->optimizer, event->name);
+        if (strcmp(k->optimizer, event->name) == 0)
+            PCS_KINETO_ADD(k, optimizers, step);
     }
-    if (!pcs_starts_with(event->name, "Optimizer.step#"))
-        return true;
-    k->loop_thread = event->thread;
-    k->has_sharded_optimizer |= strstr(event->name, "#ZeroRedundancyOptimizer") != NULL;
-    if (!k->optimizer[0])
-        stpcpy(k->optimizer, event->name);
-    return strcmp(k->optimizer, event->name) != 0 || PCS_KINETO_ADD(k, optimizers, step);
 }
 
-static bool take(void *context, const struct pcs_event *event)
+static void take(void *context, const struct pcs_event *event)
 {
     struct pcs_kineto *k = context;
     const char *category = event->category, *name = event->name;
 
     if (event->phase != 'X')
-        return true;
-    if (strcasecmp(category, "kernel") == 0 || pcs_starts_with(category, "gpu_mem"))
-        return take_device_work(k, event);
-    if (strcmp(category, "python_function") == 0)
-        return pcs_kineto_take_frame(k, event);
-    if (strcmp(category, "cuda_runtime") == 0 || strcmp(category, "cuda_driver") == 0 ||
-        strcmp(category, "Runtime") == 0)
-        return (!strstr(name, "Launch") && !strstr(name, "Mem")) ||
-               PCS_KINETO_ADD(k, launches,
-                              (struct pcs_kineto_launch){event->correlation, event->start_us,
-                                                         strstr(name, "LaunchKernel") != NULL,
-                                                         strstr(name, "GraphLaunch") != NULL,
-                                                         false});
-    return strcmp(category, "gpu_user_annotation") == 0 || take_annotation(k, event);
+        return;
+    if (strcasecmp(category, "kernel") == 0 || pcs_starts_with(category, "gpu_mem")) {
+        take_device_work(k, event);
+    } else if (strcmp(category, "python_function") == 0) {
+        pcs_kineto_take_frame(k, event);
+    } else if (strcmp(category, "cuda_runtime") == 0 || strcmp(category, "cuda_driver") == 0 ||
+               strcmp(category, "Runtime") == 0) {
+        if (strstr(name, "Launch") || strstr(name, "Mem"))
+            PCS_KINETO_ADD(k, launches,
+                           (struct pcs_kineto_launch){event->correlation, event->start_us,
+                                                      strstr(name, "LaunchKernel") != NULL,
+                                                      strstr(name, "GraphLaunch") != NULL, false});
+    } else if (strcmp(category, "gpu_user_annotation") != 0) {
+        take_annotation(k, event);
+    }
 }
 
 /* ---- steps ------------------------------------------------------------------------------------
  */
 
 /* Add the own time of a step, which begins at the end of the one before. */
-static bool add_step(struct pcs_kineto *k, const struct pcs_kineto_step *step,
+static void add_step(struct pcs_kineto *k, const struct pcs_kineto_step *step,
                      struct pcs_import_time time, struct pcs_import *import)
 {
     const struct pcs_kineto_step *before = step - 1;
 
     if (!step->is_good || !step->has_time || !(step->ready > before->done))
-        return true;
+        return;
     time.step = step->number;
     time.seconds =
         (step->ready - before->done - pcs_kineto_stalled(k, before->done, step->ready)) / 1e6;
@@ -101,7 +103,8 @@ static bool add_step(struct pcs_kineto *k, const struct pcs_kineto_step *step,
         import->backward_s += pcs_kineto_backward(k, step, step->ready) / 1e6;
         import->own_s += time.seconds;
     }
-    return pcs_import_add(import, &time) == 0 && pcs_kineto_find_blocking(k, before, step, import);
+    pcs_import_add(import, &time);
+    pcs_kineto_find_blocking(k, before, step, import);
 }
 
 /* ---- the file ---------------------------------------------------------------------------------
@@ -184,13 +187,12 @@ static void leave_out_last(struct pcs_kineto *k)
 
 static int analyse(struct pcs_kineto *k, const char *file, struct pcs_import *import)
 {
-    if (!pcs_kineto_arrange(k))
-        return pcs_import_refuse_memory(import);
+    pcs_kineto_arrange(k);
     const char *problem = find_missing(k);
     if (!problem)
         problem = pcs_kineto_find_gradients(k);
-    if (!problem && !pcs_kineto_measure_steps(k))
-        return pcs_import_refuse_memory(import);
+    if (!problem)
+        pcs_kineto_measure_steps(k);
     if (!problem && k->has_several_passes && k->kernels_n == 0)
         problem = "a step reduces gradients in several backward passes (gradient accumulation), "
                   "expected no_sync() in all but the last, or profiler.step() after each";
@@ -245,10 +247,8 @@ static int add_steps(struct pcs_kineto *k, const struct pcs_events_header *heade
         return -1;
     if (!header->is_whole)
         leave_out_last(k);
-    for (size_t i = 1; i < k->steps_n; i++) {
-        if (!add_step(k, &k->steps[i], time, import))
-            return pcs_import_refuse_memory(import);
-    }
+    for (size_t i = 1; i < k->steps_n; i++)
+        add_step(k, &k->steps[i], time, import);
     if (import->times_n == before)
         return refuse_nothing(k, file, import);
     report_job(k, import);
@@ -267,9 +267,8 @@ int pcs_kineto_read(struct pcs_import *import, const char *file, FILE *in)
     struct pcs_events_header header;
     int rc;
 
-    if (!pcs_events_read(in, take, &k, &header))
-        rc = pcs_import_refuse_memory(import);
-    else if (!header.has_events)
+    pcs_events_read(in, take, &k, &header);
+    if (!header.has_events)
         rc = pcs_import_refuse(import, file,
                                "JSON without traceEvents, expected a PyTorch profile, a Horovod "
                                "timeline or CSV");

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/import/internal.h"
 #include "workloads/import/profiles/events.h"
 
@@ -112,18 +112,16 @@ struct pcs_kineto {
     size_t launched, found, untimed_steps, joined_steps;
 };
 
-/* Add an item to one of the arrays. @return whether there is memory */
-#define PCS_KINETO_ADD(k, items, ...)                                                              \
-    (PCS_GROW((k)->items, (k)->items##_n) == 0 &&                                                  \
-     ((k)->items[(k)->items##_n++] = __VA_ARGS__, true))
+/* Add an item to one of the arrays. */
+#define PCS_KINETO_ADD(k, items, ...) (*PCS_PUSH((k)->items, (k)->items##_n) = __VA_ARGS__)
 
 /* How many of the items have a lower value of this member, in the order of which they are. */
 #define PCS_KINETO_BELOW(k, items, member, value)                                                  \
     pcs_import_count_below((k)->items, (k)->items##_n, sizeof *(k)->items,                         \
                            offsetof(__typeof__(*(k)->items), member), value)
 
-/** Put everything in order, launches and kernels together. @return whether there is memory */
-bool pcs_kineto_arrange(struct pcs_kineto *k);
+/** Put everything in order, launches and kernels together. */
+void pcs_kineto_arrange(struct pcs_kineto *k);
 
 /** @return the step that contains this host time, or NULL */
 struct pcs_kineto_step *pcs_kineto_step_at(const struct pcs_kineto *k, double at);
@@ -149,8 +147,8 @@ void pcs_kineto_use_gloo(struct pcs_kineto *k);
 /** Mark the reductions of gradients. @return NULL, or why the profile cannot be used */
 const char *pcs_kineto_find_gradients(struct pcs_kineto *k);
 
-/** Keep the steps that reduce gradients, and measure them. @return whether there is memory */
-bool pcs_kineto_measure_steps(struct pcs_kineto *k);
+/** Keep the steps that reduce gradients, and measure them. */
+void pcs_kineto_measure_steps(struct pcs_kineto *k);
 
 /** @return the end of all computing that was launched before @p launch */
 double pcs_kineto_ready(const struct pcs_kineto *k, double launch);
@@ -164,12 +162,12 @@ double pcs_kineto_backward(const struct pcs_kineto *k, const struct pcs_kineto_s
 struct pcs_layers *pcs_kineto_buckets(struct pcs_kineto *k, uint64_t *bytes);
 
 /** Find the collectives between the gradients of two steps, which the time added last has waited
- *  for. @return whether there is memory */
-bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
+ *  for. */
+void pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
                               const struct pcs_kineto_step *step, struct pcs_import *import);
 
-/** Keep a call of a Python function if it is the user's. @return whether there is memory */
-bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event);
+/** Keep a call of a Python function if it is the user's. */
+void pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event);
 
 /** Report the places that joined the replicas in so many steps, unless another rank has. */
 void pcs_kineto_report_sites(const struct pcs_kineto *k, size_t steps,

@@ -27,14 +27,14 @@ static bool is_users_function(const char *name)
     return strstr(name, "): ") && !strstr(name, "-packages/torch/");
 }
 
-bool pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event)
+void pcs_kineto_take_frame(struct pcs_kineto *k, const struct pcs_event *event)
 {
     if (!is_users_function(event->name))
-        return true;
+        return;
     const struct pcs_kineto_frame frame = {event->start_us, event->start_us + event->length_us,
                                            event->thread,
                                            pcs_dictionary_add_text(&k->functions, event->name)};
-    return PCS_KINETO_ADD(k, frames, frame);
+    PCS_KINETO_ADD(k, frames, frame);
 }
 
 static bool has_rank(const struct pcs_process_group *group, double rank)
@@ -137,7 +137,7 @@ static bool is_asynchronous(const struct pcs_kineto *k, size_t i)
            c[1].launch < c->end;
 }
 
-bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
+void pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step *before,
                               const struct pcs_kineto_step *step, struct pcs_import *import)
 {
     struct pcs_blocking item = {.time = import->times_n - 1, .step = step->number};
@@ -163,12 +163,9 @@ bool pcs_kineto_find_blocking(struct pcs_kineto *k, const struct pcs_kineto_step
         import->times[item.time].is_synchronized |= item.joins_replicas;
         if (item.joins_replicas)
             count_site(k, c, step);
-        if (PCS_GROW(import->blocking, import->blocking_n) < 0)
-            return false;
-        import->blocking[import->blocking_n++] = item;
+        *PCS_PUSH(import->blocking, import->blocking_n) = item;
         item.number++;
     }
-    return true;
 }
 
 static int compare(const void *a, const void *b)

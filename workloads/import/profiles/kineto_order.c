@@ -35,7 +35,7 @@ static struct pcs_kineto_launch find_launch(struct pcs_kineto *k, double correla
     return k->launches[i];
 }
 
-static bool find_busy(struct pcs_kineto *k)
+static void find_busy(struct pcs_kineto *k)
 {
     double sum = 0;
 
@@ -48,27 +48,23 @@ static bool find_busy(struct pcs_kineto *k)
             continue;
         }
         sum += last ? last->end - last->start : 0;
-        if (!PCS_KINETO_ADD(k, busy, (struct pcs_kineto_busy){kernel->start, kernel->end, sum}))
-            return false;
+        PCS_KINETO_ADD(k, busy, (struct pcs_kineto_busy){kernel->start, kernel->end, sum});
     }
-    return true;
 }
 
 /* Steps end with the optimizer where nobody called profiler.step(). */
-static bool find_steps(struct pcs_kineto *k)
+static void find_steps(struct pcs_kineto *k)
 {
     SORT(k, optimizers, start);
     for (size_t i = 0; k->steps_n == i && i < k->optimizers_n; i++) {
         struct pcs_kineto_step step = k->optimizers[i];
         step.start = i > 0 ? k->optimizers[i - 1].end : -INFINITY;
         step.number = (double)i;
-        if (!PCS_KINETO_ADD(k, steps, step))
-            return false;
+        PCS_KINETO_ADD(k, steps, step);
     }
     SORT(k, steps, start);
     for (size_t i = 1; i < k->steps_n; i++)
         k->steps[i - 1].end = fmin(k->steps[i - 1].end, k->steps[i].start);
-    return true;
 }
 
 struct pcs_kineto_step *pcs_kineto_step_at(const struct pcs_kineto *k, double at)
@@ -119,12 +115,12 @@ static void count_kernels(struct pcs_kineto *k)
     }
 }
 
-bool pcs_kineto_arrange(struct pcs_kineto *k)
+void pcs_kineto_arrange(struct pcs_kineto *k)
 {
     double latest = -INFINITY;
 
-    if (!find_steps(k) || !find_busy(k))
-        return false;
+    find_steps(k);
+    find_busy(k);
     SORT(k, launches, correlation);
     for (size_t i = 0; i < k->kernels_n; i++)
         k->kernels[i].launch = find_launch(k, k->kernels[i].launch, k->kernels[i].start).at;
@@ -138,7 +134,6 @@ bool pcs_kineto_arrange(struct pcs_kineto *k)
     SORT(k, backwards, start);
     for (size_t i = 1; i < k->backwards_n; i++) /* autograd functions can be nested */
         k->backwards[i].end = fmax(k->backwards[i].end, k->backwards[i - 1].end);
-    return true;
 }
 
 double pcs_kineto_ready(const struct pcs_kineto *k, double launch)

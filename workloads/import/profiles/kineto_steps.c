@@ -131,7 +131,7 @@ static struct pcs_kineto_span find_host_stall(const struct pcs_kineto *k, size_t
     return (struct pcs_kineto_span){c->launch, c->end};
 }
 
-static bool find_stalls(struct pcs_kineto *k)
+static void find_stalls(struct pcs_kineto *k)
 {
     for (size_t i = 0; i < k->collectives_n; i++) {
         if (!k->collectives[i].is_gradient)
@@ -145,16 +145,14 @@ static bool find_stalls(struct pcs_kineto *k)
             last.before += last.end - last.start;
         }
         stall.start = fmax(stall.start, last.end);
-        if (k->collectives[i].stalls && stall.end > stall.start &&
-            !PCS_KINETO_ADD(k, stalls,
-                            (struct pcs_kineto_busy){stall.start, stall.end, last.before}))
-            return false;
+        if (k->collectives[i].stalls && stall.end > stall.start)
+            PCS_KINETO_ADD(k, stalls,
+                           (struct pcs_kineto_busy){stall.start, stall.end, last.before});
     }
-    return true;
 }
 
-bool pcs_kineto_measure_steps(struct pcs_kineto *k)
+void pcs_kineto_measure_steps(struct pcs_kineto *k)
 {
     join_steps(k);
-    return find_stalls(k);
+    find_stalls(k);
 }

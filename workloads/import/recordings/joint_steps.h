@@ -3,8 +3,7 @@
  *
  * All its recordings count a rank's time from the same moment, and each takes the waiting in the
  * others for own time. A joint step ends with the last of its merged vectors. Its waiting is that
- * of all calls which end in it, and the rest is own time. Functions return 0, or -1 when out of
- * memory.
+ * of all calls which end in it, and the rest is own time.
  *
  * A turn begins with a step that follows calls of another loop, and lasts until the last rank has
  * left it. All ranks lose the same time before a turn, so their clocks stay comparable.
@@ -41,9 +40,8 @@ static inline struct pcs_joint_step *pcs_joint_steps_of(const struct pcs_joint_s
     return joint->steps + joint->firsts[rank];
 }
 
-/** Make a step for each call of the leader, which must then be merged first. The steps must be
- *  released whatever the result. */
-int pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader);
+/** Make a step for each call of the leader, which must then be merged first. */
+void pcs_joint_steps_init(struct pcs_joint_steps *joint, struct pcs_import_result *leader);
 void pcs_joint_steps_fini(struct pcs_joint_steps *joint);
 
 /** Set the steps' `turn_s`, before any merge. */
@@ -55,7 +53,7 @@ bool pcs_joint_steps_fit(const struct pcs_joint_steps *joint,
                          const struct pcs_import_result *vector);
 
 /** Make such a vector a part of the gradient. */
-int pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import_result *vector);
+void pcs_joint_steps_merge(struct pcs_joint_steps *joint, const struct pcs_import_result *vector);
 
 /** The use of a vector in the steps after the first. */
 struct pcs_joint_waits {
@@ -67,10 +65,11 @@ struct pcs_joint_waits {
 struct pcs_joint_waits pcs_joint_steps_add_waits(struct pcs_joint_steps *joint,
                                                  const struct pcs_vector_use *vector);
 
-/** Set the steps' `cut_s`, after all merges. @return 1 if other loops still distort the times */
-int pcs_joint_steps_cut_turns(struct pcs_joint_steps *joint);
+/** Set the steps' `cut_s`, after all merges. @return whether other loops still distort the times */
+bool pcs_joint_steps_cut_turns(struct pcs_joint_steps *joint);
 
-/** Replace the leader's calls and buckets, and fill the import's times unless it wants calls. */
+/** Replace the leader's calls and buckets, and fill the import's times unless it wants calls.
+ *  @return 0, or -1 with the import's error */
 int pcs_joint_steps_finish(struct pcs_joint_steps *joint, struct pcs_import *import);
 
 #endif

@@ -33,17 +33,15 @@ struct division {
     int *owners;               /* the loop of each of these */
 };
 
-int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector)
+void pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector)
 {
-    *use = (struct pcs_vector_use){.ranks = calloc((size_t)vector->job_ranks, sizeof *use->ranks),
+    *use = (struct pcs_vector_use){.ranks = PCS_NEW(struct pcs_rank_use, vector->job_ranks),
                                    .ranks_n = vector->job_ranks,
-                                   .calls = calloc(vector->calls_n + 1, sizeof *use->calls),
+                                   .calls = PCS_NEW(struct pcs_call_time, vector->calls_n),
                                    .calls_n = vector->calls_n,
                                    .bytes = vector->gradient_bytes,
                                    .rule = pcs_text_copy(vector->rule),
                                    .is_closed = vector->is_closed};
-    if (!use->ranks || !use->calls)
-        return -1;
     for (size_t i = 0; i < vector->calls_n; i++) {
         const struct pcs_recorded_call *call = &vector->calls[i];
         struct pcs_rank_use *rank = &use->ranks[call->rank];
@@ -51,7 +49,6 @@ int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_resu
             rank->calls = &use->calls[i];
         use->calls[i] = (struct pcs_call_time){call->end_s, call->wait_s, call->follows_rest};
     }
-    return 0;
 }
 
 size_t pcs_rank_use_count_before(struct pcs_rank_use use, double moment_s)
@@ -270,21 +267,19 @@ static void divide(struct division *d)
     }
 }
 
-int pcs_loops_find(struct pcs_loops *loops)
+void pcs_loops_find(struct pcs_loops *loops)
 {
-    size_t calls = 1;
+    size_t calls = 0;
 
     loops->leaders = PCS_NEW(int, loops->vectors_n);
     struct division d = {.loops = loops, .rank = choose_rank(loops)};
     for (int v = 0; v < loops->vectors_n; v++)
         calls += calls_of(&d, v).n;
-    [[gnu::cleanup(pcs_free)]] struct pcs_call_time *steps = d.steps.calls =
-        PCS_TRY_NEW(struct pcs_call_time, calls);
-    [[gnu::cleanup(pcs_free)]] int *owners = d.owners = PCS_TRY_NEW(int, calls);
-    if (!steps || !owners)
-        return -1;
+    d.steps.calls = PCS_NEW(struct pcs_call_time, calls);
+    d.owners = PCS_NEW(int, calls);
     divide(&d);
-    return 0;
+    free(d.steps.calls);
+    free(d.owners);
 }
 
 void pcs_loops_fini(struct pcs_loops *loops)
@@ -296,5 +291,5 @@ void pcs_loops_fini(struct pcs_loops *loops)
     }
     free(loops->vectors);
     free(loops->leaders);
-    *loops = (struct pcs_loops){.vectors = NULL};
+    *loops = (struct pcs_loops){};
 }

@@ -32,8 +32,8 @@ struct pcs_vector_use {
     bool outlasts_loop; /**< it carries gradients in many steps that belong to no loop */
 };
 
-/** The loops release it whatever the result. @return 0, or -1 when out of memory */
-int pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector);
+/** The loops release it. */
+void pcs_vector_use_init(struct pcs_vector_use *use, const struct pcs_import_result *vector);
 
 /** @return how many calls ended before a moment */
 size_t pcs_rank_use_count_before(struct pcs_rank_use use, double moment_s);
@@ -49,8 +49,8 @@ struct pcs_loops {
     int n;
 };
 
-/** Find at least one loop in the `vectors`. @return 0, or -1 when out of memory */
-int pcs_loops_find(struct pcs_loops *loops);
+/** Find at least one loop in the `vectors`. */
+void pcs_loops_find(struct pcs_loops *loops);
 
 /** Release the memory and leave the loops zeroed. */
 void pcs_loops_fini(struct pcs_loops *loops);

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 #include "workloads/import/recordings/rank_file.h"
 
 /* A report sizes arrays by the rounds, and a larger number indicates a damaged file. */
@@ -73,8 +72,6 @@ static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file
     for (size_t row = 0; row < sheet->rows; row++) {
         if (import->options->wants_calls && check_row(file, row, first_step) < 0)
             return -1;
-        if (PCS_GROW(result->calls, result->calls_n) < 0)
-            return pcs_import_refuse_memory(import);
         const double compute_s = pcs_sheet_number(sheet, row, file->at[PCS_RECORDED_COMPUTE]);
         const struct pcs_recorded_call call = {
             .compute_s = compute_s,
@@ -96,11 +93,15 @@ static int take_rank(struct pcs_import *import, const struct pcs_rank_file *file
 int pcs_recorded_calls_take(struct pcs_import *import, const struct pcs_rank_file *files)
 {
     double first_step = INFINITY;
+    size_t rows = 0;
 
-    for (int rank = 0; rank < import->result->job_ranks; rank++)
+    for (int rank = 0; rank < import->result->job_ranks; rank++) {
+        rows += files[rank].sheet.rows;
         if (files[rank].sheet.rows > 0)
             first_step = fmin(first_step, pcs_sheet_number(&files[rank].sheet, 0,
                                                            files[rank].at[PCS_RECORDED_STEP]));
+    }
+    import->result->calls = PCS_NEW(struct pcs_recorded_call, rows);
     for (int rank = 0; rank < import->result->job_ranks; rank++)
         if (take_rank(import, &files[rank], rank, first_step) < 0)
             return -1;
@@ -116,7 +117,7 @@ bool pcs_recorded_rule_skips(const struct pcs_import_result *result)
 }
 
 /* Only the rounds up to the first rank's end count, because the files may be cut off. */
-int pcs_recorded_calls_count_rounds(struct pcs_import *import)
+void pcs_recorded_calls_count_rounds(struct pcs_import *import)
 {
     struct pcs_import_result *result = import->result;
     const struct pcs_recorded_call *calls = result->calls;
@@ -128,10 +129,8 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
             last = calls[i].round;
     }
     if (last < 1)
-        return 0;
-    [[gnu::cleanup(pcs_free)]] bool *is_called = PCS_TRY_NEW(bool, last + 1);
-    if (!is_called)
-        return pcs_import_refuse_memory(import);
+        return;
+    [[gnu::cleanup(pcs_free)]] bool *is_called = PCS_NEW(bool, last + 1);
     for (size_t i = 0; i < result->calls_n; i++) {
         now_s = calls[i].row > 0 ? now_s : 0;
         now_s += calls[i].compute_s + calls[i].wait_s;
@@ -144,7 +143,6 @@ int pcs_recorded_calls_count_rounds(struct pcs_import *import)
     }
     result->step_s = end_s / rounds;
     result->on_time = on_time / rounds / result->job_ranks;
-    return 0;
 }
 
 /* ---- rests ----------------------------------------------------------------------------------- */
@@ -217,11 +215,9 @@ static int provide_grid(struct pcs_import *import, double **grid)
 
 int pcs_rests_add(struct pcs_import *import, size_t first, size_t end)
 {
-    [[gnu::cleanup(pcs_free)]] struct step *steps = PCS_TRY_NEW(struct step, end);
-
-    if (!steps)
-        return pcs_import_refuse_memory(import);
+    [[gnu::cleanup(pcs_free)]] struct step *steps = PCS_NEW(struct step, end);
     const uint32_t rests = describe_steps(import, first, end, steps);
+
     if (rests == 0)
         return 0;
     pcs_loop_add_site(&import->result->loop, "pcoll_rest()", rests);

@@ -110,10 +110,10 @@ static int find_loops(const struct program *p)
         [[gnu::cleanup(pcs_import_result_fini)]] struct pcs_import_result vector = {};
         if (read_vector(p, p->names.items[i], &vector) < 0)
             return -1;
-        if (pcs_vector_use_init(&loops->vectors[loops->vectors_n++], &vector) < 0)
-            return pcs_import_refuse_memory(p->import);
+        pcs_vector_use_init(&loops->vectors[loops->vectors_n++], &vector);
     }
-    return pcs_loops_find(loops) < 0 ? pcs_import_refuse_memory(p->import) : 0;
+    pcs_loops_find(loops);
+    return 0;
 }
 
 /* Take the first loop that was named. Shared vectors alone stand for the first unread one. */
@@ -272,7 +272,8 @@ static int merge_if_alike(struct program *p, int number)
     job->is_closed &= vector.is_closed;
     p->shares[number].is_merged = true;
     p->merged_n++;
-    return pcs_joint_steps_merge(&p->joint, &vector) < 0 ? pcs_import_refuse_memory(p->import) : 0;
+    pcs_joint_steps_merge(&p->joint, &vector);
+    return 0;
 }
 
 static int merge_vectors(struct program *p)
@@ -283,11 +284,9 @@ static int merge_vectors(struct program *p)
     job->program.step_vectors = p->merged_n = 1;
     job->program.step_bytes = job->gradient_bytes;
     p->shares[leader].is_merged = true;
-    if (pcs_joint_steps_init(&p->joint, job) < 0)
-        return pcs_import_refuse_memory(p->import);
+    pcs_joint_steps_init(&p->joint, job);
     pcs_joint_steps_mark_turns(&p->joint, p->loops, p->loop);
-    if (pcs_joint_steps_merge(&p->joint, job) < 0)
-        return pcs_import_refuse_memory(p->import);
+    pcs_joint_steps_merge(&p->joint, job);
     for (int i = 0; i < p->names.items_n; i++) {
         if (i != leader && p->loops->vectors[i].loop == p->loop && merge_if_alike(p, i) < 0)
             return -1;
@@ -327,9 +326,9 @@ static int join_vectors(struct program *p, const struct pcs_recording_files *fil
     p->leader_path = path_of(p, 0, p->leader);
     pcs_string_add(&program->leader, "%s", p->leader_path.text);
     program->loops_n = p->loops->n;
-    const int is_distorted = pcs_joint_steps_cut_turns(&p->joint);
-    if (is_distorted < 0 || pcs_joint_steps_finish(&p->joint, p->import) < 0)
-        return pcs_import_refuse_memory(p->import);
+    const bool is_distorted = pcs_joint_steps_cut_turns(&p->joint);
+    if (pcs_joint_steps_finish(&p->joint, p->import) < 0)
+        return -1;
     add_remarks(p, is_distorted);
     pcs_program_check_loop(p->import, p->leader_path.text);
     return 0;
@@ -362,7 +361,7 @@ int pcs_recorded_program_read(struct pcs_import *import, const struct pcs_record
     pcs_words_fini(&p.names);
     pcs_words_fini(&p.parents);
     free(p.shares);
-    if (rc < 0 || import->options->wants_calls || !pcs_recorded_rule_skips(import->result))
-        return rc;
-    return pcs_recorded_calls_count_rounds(import);
+    if (rc == 0 && !import->options->wants_calls && pcs_recorded_rule_skips(import->result))
+        pcs_recorded_calls_count_rounds(import);
+    return rc;
 }

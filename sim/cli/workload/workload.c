@@ -12,6 +12,7 @@
 #include <gsl/gsl_minmax.h>
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
@@ -159,12 +160,6 @@ static bool outputs_are_safe(const struct options *values, const struct pcs_dela
     return true;
 }
 
-static int fail_without_memory(void)
-{
-    fputs("pcollsim workload: out of memory" PCS_MEMORY_REMEDY "\n", stderr);
-    return PCS_EXIT_FAILED;
-}
-
 static int write_all(const struct options *values, struct pcs_sample *sample)
 {
     struct pcs_workload_figures figures;
@@ -176,8 +171,7 @@ static int write_all(const struct options *values, struct pcs_sample *sample)
         code = pcs_cli_write("workload", values->histogram, pcs_workload_print_histogram, sample);
     if (code != PCS_EXIT_GOOD)
         return code;
-    if (!pcs_workload_figures_find(sample, &figures))
-        return fail_without_memory();
+    pcs_workload_figures_find(sample, &figures);
     if (values->output)
         code = pcs_cli_write("workload", values->output, pcs_workload_print_csv, &figures);
     if (code != PCS_EXIT_GOOD || pcs_cli_is_stdout(values->output) ||
@@ -221,14 +215,14 @@ static int draw_and_write(const struct options *values, const char *path, uint32
     int code = check(values, sample);
     uint64_t n = values->samples > 0 ? values->samples : SAMPLES_STANDARD;
 
+    if (code != PCS_EXIT_GOOD)
+        return code;
     if (values->samples == 0 && run_steps > 0 && pcs_delay_stated_steps(sample->spec) > 0)
         n = MIN((uint64_t)run_steps * (uint64_t)sample->ranks, SAMPLES_MAX);
-    if (code == PCS_EXIT_GOOD && pcs_sample_draw(sample, n) < 0)
-        code = fail_without_memory();
-    if (code == PCS_EXIT_GOOD) {
-        tell_limits(path, sample);
-        code = write_all(values, sample);
-    }
+    if (pcs_sample_draw(sample, n) < 0)
+        pcs_exit_without_memory();
+    tell_limits(path, sample);
+    code = write_all(values, sample);
     free(sample->draws);
     return code;
 }
@@ -307,6 +301,8 @@ static int describe_scenario(const struct options *values, const char *path)
     if (!is_compute && pcs_delay_find(sample.spec, &pcs_noise))
         sample.work_s =
             pcs_marginal_moments(&scenario.compute, sample.ranks, 0, &lacks_memory).mean;
+    if (lacks_memory)
+        pcs_exit_without_memory();
     if (!values->of && sample.spec->distribution == &pcs_constant &&
         scenario.compute.distribution != &pcs_constant)
         fputs("pcollsim workload: workload.delay is constant; --of compute describes "
@@ -315,10 +311,9 @@ static int describe_scenario(const struct options *values, const char *path)
     const bool is_safe =
         outputs_are_safe(values, &scenario.compute) && outputs_are_safe(values, &scenario.delay);
     const int code =
-        lacks_memory ? fail_without_memory()
-        : is_safe    ? draw_and_write(values, is_compute ? "workload.compute" : "workload.delay",
-                                      scenario.steps, &sample)
-                     : PCS_EXIT_BAD;
+        is_safe ? draw_and_write(values, is_compute ? "workload.compute" : "workload.delay",
+                                 scenario.steps, &sample)
+                : PCS_EXIT_BAD;
     pcs_scenario_fini(&scenario);
     return code;
 }

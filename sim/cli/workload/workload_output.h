@@ -18,9 +18,8 @@ struct pcs_workload_figures {
     int n, ranks;
 };
 
-/** Compute the sampled and the exact figures. This sorts the draws.
- *  @return whether there was memory */
-bool pcs_workload_figures_find(struct pcs_sample *sample, struct pcs_workload_figures *figures);
+/** Compute the sampled and the exact figures. This sorts the draws. */
+void pcs_workload_figures_find(struct pcs_sample *sample, struct pcs_workload_figures *figures);
 
 int pcs_workload_print_table(const void *figures, FILE *out);
 int pcs_workload_print_csv(const void *figures, FILE *out);

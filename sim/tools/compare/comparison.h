@@ -191,11 +191,11 @@ enum pcs_status pcs_compare_for_each_rule(struct pcs_comparison *c, struct pcs_c
                                           struct pcs_error *error);
 
 /** Find the slow ranks and stages in the first variant, and give the answer the causes of the
- *  waiting between replicas. @return 0, or -1 without memory */
-int pcs_compare_diagnose(struct pcs_comparison *c);
+ *  waiting between replicas. */
+void pcs_compare_diagnose(struct pcs_comparison *c);
 
-/** Set `repaired` from a log of the job. @return 0, or -1 without memory */
-int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log);
+/** Set `repaired` from a log of the job. */
+void pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log);
 
 /** Begin the answer with what the ranks and the rules that are simulated so far show. */
 void pcs_compare_begin_answer(struct pcs_comparison *c);
@@ -216,16 +216,14 @@ void pcs_compare_add_checks(struct pcs_comparison *c);
 /** Give the baseline and the advised rule of a concluded comparison their pictures. */
 enum pcs_status pcs_compare_record_timelines(struct pcs_comparison *c, struct pcs_error *error);
 
-/** Name the caveats of each row of a chosen answer, and word those that its reader needs.
- *  @return 0, or -1 when out of memory */
-int pcs_compare_add_caveats(struct pcs_comparison *c);
+/** Name the caveats of each row of a chosen answer, and word those that its reader needs. */
+void pcs_compare_add_caveats(struct pcs_comparison *c);
 
 /** Add the assumptions and the warnings of a concluded comparison. */
 void pcs_compare_explain(struct pcs_comparison *c);
 
-/** Warn where a sweep of the same scenario would measure something else.
- *  @return 0, or -1 when out of memory */
-int pcs_compare_explain_scenario(struct pcs_comparison *c);
+/** Warn where a sweep of the same scenario would measure something else. */
+void pcs_compare_explain_scenario(struct pcs_comparison *c);
 
 /** Add what a real job needs in order to get the gain, and what could undo it. */
 void pcs_compare_explain_delivery(struct pcs_comparison *c);

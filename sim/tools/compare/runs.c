@@ -233,8 +233,8 @@ static enum pcs_status run_noisy_bounds(struct pcs_comparison *c, struct pcs_tri
         status = draw_gpus(&job, quiet.spec.seed, &gpus, error);
     trial.rule = &rule;
     trial.gpus = &gpus;
-    if (status == PCS_OK && c->slow.n > 0 && pcs_compare_repair(c, &quiet.log) < 0)
-        return PCS_FAIL_MEMORY(error);
+    if (status == PCS_OK && c->slow.n > 0)
+        pcs_compare_repair(c, &quiet.log);
     return status == PCS_OK ? run_bounds(c, trial, &quiet.log, number, error) : status;
 }
 
@@ -368,11 +368,13 @@ static enum pcs_status run_further_variant(struct pcs_comparison *c, int number,
     const enum pcs_status status =
         pcs_variant_init(&variant, &c->job, has_own_log ? NULL : &c->first.log, &spec, error);
 
-    if (status == PCS_OK && has_own_log && c->simulated_n == 0 &&
-        ((is_seed && pcs_step_profile_add(&c->profile, &variant.log) < 0) ||
-         (c->slow.n > 0 && pcs_compare_repair(c, &variant.log) < 0)))
-        return PCS_FAIL_MEMORY(error);
-    return status == PCS_OK ? run_variant(c, &variant, number, error) : status;
+    if (status != PCS_OK)
+        return status;
+    if (is_seed && c->simulated_n == 0)
+        pcs_step_profile_add(&c->profile, &variant.log);
+    if (has_own_log && c->simulated_n == 0 && c->slow.n > 0)
+        pcs_compare_repair(c, &variant.log);
+    return run_variant(c, &variant, number, error);
 }
 
 enum pcs_status pcs_compare_run_new_rules(struct pcs_comparison *c, struct pcs_error *error)

@@ -1,10 +1,10 @@
 #include "sim/tools/validate/details.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/sparse_words.h"
+#include "sim/base/text/allocate.h"
 #include "workloads/distribution.h"
 
 struct sparse_step {
@@ -121,21 +121,16 @@ void pcs_execute_with_details(struct pcs_execution *execution, const atomic_bool
                               struct pcs_run_details *details)
 {
     const struct pcs_scenario *scenario = execution->scenario;
-    struct sums sums = {.scenario = scenario,
-                        .initiated = calloc((size_t)scenario->ranks, sizeof *sums.initiated),
-                        .steps = calloc(scenario->steps, sizeof *sums.steps)};
+    [[gnu::cleanup(pcs_free)]] double *initiated = PCS_NEW(double, scenario->ranks);
+    [[gnu::cleanup(pcs_free)]] struct sparse_step *steps =
+        PCS_NEW(struct sparse_step, scenario->steps);
+    struct sums sums = {.scenario = scenario, .initiated = initiated, .steps = steps};
 
-    if (sums.initiated && sums.steps) {
-        execution->outcome =
-            (struct pcs_recorder){.context = &sums,
-                                  .row = add_row,
-                                  .wants = {[PCS_FILE_ROUNDS] = true, [PCS_FILE_PHASES] = true}};
-        pcs_execute(execution, stop);
-        execution->outcome.context = NULL;
-        take_means(&sums, details);
-    } else {
-        execution->status = PCS_FAIL_MEMORY(&execution->error);
-    }
-    free(sums.initiated);
-    free(sums.steps);
+    execution->outcome =
+        (struct pcs_recorder){.context = &sums,
+                              .row = add_row,
+                              .wants = {[PCS_FILE_ROUNDS] = true, [PCS_FILE_PHASES] = true}};
+    pcs_execute(execution, stop);
+    execution->outcome.context = NULL;
+    take_means(&sums, details);
 }

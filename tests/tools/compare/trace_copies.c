@@ -69,10 +69,9 @@ static void *count_differences(void *context)
 
     part.parameters[1] = FIRST;
     part.parameters[2] = FIRST + USED;
-    if (pcs_step_log_init(&log, &table, &layout, USED) < 0 ||
-        pcs_step_log_add_copies(&log, ALL) < 0 ||
-        pcs_sequence_init(&sequence, &log, &(struct pcs_sequence_spec){.seed = replay->seed}) < 0)
-        abort();
+    pcs_step_log_init(&log, &table, &layout, USED);
+    pcs_step_log_add_copies(&log, ALL);
+    pcs_sequence_init(&sequence, &log, &(struct pcs_sequence_spec){.seed = replay->seed});
     const struct pcs_sample sample = sample_of(&part, replay->seed, ALL, STEPS);
     for (size_t t = 0; t < STEPS; t++) {
         pcs_sequence_times(&sequence, (uint32_t)t, times_s, NULL);

@@ -53,21 +53,18 @@ static void add_step(struct pcs_excess *tables, const double *times_s, size_t st
     }
 }
 
-int pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS], const struct pcs_step_times *times)
+void pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS], const struct pcs_step_times *times)
 {
     const size_t steps = times->steps, shortest = howmany(steps, BLOCKS_MAX);
     const size_t block_steps = MAX(MIN(BLOCK_STEPS, steps / BLOCKS_MIN), shortest);
     const size_t blocks = howmany(steps, block_steps);
-    [[gnu::cleanup(pcs_free)]] double *scratch = PCS_TRY_NEW(double, times->ranks);
+    [[gnu::cleanup(pcs_free)]] double *scratch = PCS_NEW(double, times->ranks);
 
     for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++)
         tables[kind] = (struct pcs_excess){times->ranks, blocks, block_steps,
-                                           PCS_TRY_NEW(double, blocks * times->ranks)};
-    if (!scratch || !tables[PCS_EXCESS_WHOLE].sums_s || !tables[PCS_EXCESS_CAPPED].sums_s)
-        return -1;
+                                           PCS_NEW(double, blocks * times->ranks)};
     for (size_t t = 0; t < steps; t++)
         add_step(tables, &times->at[t * times->ranks], t, scratch);
-    return 0;
 }
 
 /* @param units  has zeroed sums, and @p size ranks in each unit */
@@ -205,19 +202,16 @@ static bool has_spells(const struct pcs_excess *table, const struct ordinary_uni
            products > squares * (fmax(CORRELATION_MAX, 2 / sqrt(n * blocks)) - 1 / blocks);
 }
 
-static int grow_blocks(struct pcs_excess *table, const double *surplus_s)
+static void grow_blocks(struct pcs_excess *table, const double *surplus_s)
 {
-    [[gnu::cleanup(pcs_free)]] size_t *at = PCS_TRY_NEW(size_t, table->units);
-    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_TRY_NEW(double, table->units);
+    [[gnu::cleanup(pcs_free)]] size_t *at = PCS_NEW(size_t, table->units);
+    [[gnu::cleanup(pcs_free)]] double *means_s = PCS_NEW(double, table->units);
     struct ordinary_units ordinary = {.at = at, .means_s = means_s};
 
-    if (!at || !means_s)
-        return -1;
     choose_ordinary(table, surplus_s, &ordinary);
     while (table->block_steps < GROWN_BLOCK_STEPS && table->blocks / 2 >= GROWN_BLOCKS_MIN &&
            has_spells(table, &ordinary))
         double_blocks(table);
-    return 0;
 }
 
 /* ---- the tests ------------------------------------------------------------------------------- */
@@ -240,49 +234,44 @@ static void accuse(const struct test *test, size_t unit, double *found_s)
         found_s[r] = fmax(found_s[r], mean_s);
 }
 
-static int run_test(const struct test *test, double *found_s)
+static void run_test(const struct test *test, double *found_s)
 {
     const size_t units_n = test->ranks->units / test->size;
 
     if (units_n < 2 || test->ranks->units % test->size != 0)
-        return 0;
-    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_TRY_NEW(double, units_n);
-    [[gnu::cleanup(pcs_free)]] double *sums_s = PCS_TRY_NEW(double, test->ranks->blocks *units_n);
+        return;
+    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_NEW(double, units_n);
+    [[gnu::cleanup(pcs_free)]] double *sums_s = PCS_NEW(double, test->ranks->blocks *units_n);
     struct pcs_excess units = {units_n, test->ranks->blocks, test->ranks->block_steps, sums_s};
-    if (!surplus_s || !sums_s)
-        return -1;
     join_ranks(&units, test->ranks, test->size);
     find_surpluses(&units, surplus_s);
-    if (grow_blocks(&units, surplus_s) < 0)
-        return -1;
+    grow_blocks(&units, surplus_s);
     /* Spells that are longer than the grown blocks make the bound too low. */
     const bool has_grown = units.block_steps > test->ranks->block_steps;
     const double bound_s = find_bound_s(&units, has_grown ? CHANCE_OF_FURTHER_TESTS : test->chance);
     for (size_t u = 0; u < units_n; u++)
         if (pcs_excess_total_s(&units, u) > bound_s)
             accuse(test, u, found_s);
-    return 0;
 }
 
-int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
-                             double *surplus_s)
+void pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                              double *surplus_s)
 {
     const size_t sizes[] = {1, node_ranks > 0 ? node_ranks : PCS_NODE_RANKS_USUAL,
                             PCS_NODE_RANKS_SMALL};
     const size_t sizes_n = node_ranks == 0 ? 3 : MIN(node_ranks, 2);
     [[gnu::cleanup(pcs_excess_fini)]] struct pcs_excess tables[PCS_EXCESS_KINDS] = {};
-    [[gnu::cleanup(pcs_free)]] double *rank_surplus_s = PCS_TRY_NEW(double, times->ranks);
-    int rc = pcs_excess_init(tables, times) == 0 && rank_surplus_s ? 0 : -1;
+    [[gnu::cleanup(pcs_free)]] double *rank_surplus_s = PCS_NEW(double, times->ranks);
 
-    for (int kind = 0; rc == 0 && kind < PCS_EXCESS_KINDS; kind++) {
+    pcs_excess_init(tables, times);
+    for (int kind = 0; kind < PCS_EXCESS_KINDS; kind++) {
         find_surpluses(&tables[kind], rank_surplus_s);
-        for (size_t i = 0; rc == 0 && i < sizes_n; i++) {
+        for (size_t i = 0; i < sizes_n; i++) {
             const bool is_main =
                 kind == PCS_EXCESS_WHOLE && i < 2 && times->steps >= SHORT_LOG_STEPS;
             const struct test test = {&tables[kind], rank_surplus_s, sizes[i],
                                       is_main ? CHANCE : CHANCE_OF_FURTHER_TESTS};
-            rc = run_test(&test, surplus_s);
+            run_test(&test, surplus_s);
         }
     }
-    return rc;
 }

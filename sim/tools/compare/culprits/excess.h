@@ -30,8 +30,8 @@ struct pcs_excess {
     double *sums_s; /**< [block * units + unit]; owned */
 };
 
-/** @return 0, or -1 when there is no memory; in both cases all tables must be released */
-int pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS], const struct pcs_step_times *times);
+void pcs_excess_init(struct pcs_excess tables[PCS_EXCESS_KINDS],
+                     const struct pcs_step_times *times);
 void pcs_excess_fini(struct pcs_excess (*tables)[PCS_EXCESS_KINDS]);
 
 double pcs_excess_total_s(const struct pcs_excess *table, size_t unit);
@@ -40,9 +40,8 @@ double pcs_excess_total_s(const struct pcs_excess *table, size_t unit);
  * @param node_ranks  consecutive ranks that share a node; 0 if that is unknown
  * @param surplus_s   [ranks], zeroed: a suspect gets the time by which its excess is above the
  *                    usual one. The ranks of a suspected node get the same value.
- * @return 0, or -1 when there is no memory
  */
-int pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
-                             double *surplus_s);
+void pcs_excess_find_suspects(const struct pcs_step_times *times, size_t node_ranks,
+                              double *surplus_s);
 
 #endif

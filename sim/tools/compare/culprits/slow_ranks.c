@@ -46,12 +46,12 @@ static size_t measure_run(const struct pcs_slow_ranks *slow, const double *surpl
     return end - first >= MIN(node, PCS_NODE_RANKS_SMALL) ? end - first : 1;
 }
 
-/* Give each culprit room for its steps. @return that memory, or NULL */
+/* Give each culprit room for its steps. @return that memory */
 static bool *allocate_steps(struct pcs_culprit *culprits, size_t n, size_t steps)
 {
-    bool *memory = PCS_TRY_NEW(bool, n *steps);
+    bool *memory = PCS_NEW(bool, n *steps);
 
-    for (size_t i = 0; memory && i < n; i++)
+    for (size_t i = 0; i < n; i++)
         culprits[i].is_slow = &memory[i * steps];
     return memory;
 }
@@ -61,9 +61,7 @@ static double *take_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_
                              const double *surplus_s, double least_s)
 {
     pcs_slow_ranks_fini(slow);
-    slow->culprits = calloc(slow->ranks, sizeof *slow->culprits);
-    if (!slow->culprits)
-        return NULL;
+    slow->culprits = PCS_NEW(struct pcs_culprit, slow->ranks);
     for (size_t r = 0; r < slow->ranks; r++) {
         if (surplus_s[r] < least_s)
             continue;
@@ -73,7 +71,7 @@ static double *take_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_
         r += ranks - 1;
     }
     slow->slow_steps = allocate_steps(slow->culprits, slow->culprits_n, slow->steps);
-    return slow->slow_steps ? pcs_repair(times, slow->culprits, slow->culprits_n) : NULL;
+    return pcs_repair(times, slow->culprits, slow->culprits_n);
 }
 
 /* @return how long waiting for all computes if the suspects from @p least_s on are repaired */
@@ -104,20 +102,18 @@ static double find_pace_s(const struct pcs_step_times *times, const double *at_s
 }
 
 /* @param surplus_s  is overwritten */
-static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_times *times,
-                           double *surplus_s)
+static void choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_times *times,
+                            double *surplus_s)
 {
     const double first_tier_s = gsl_stats_max(surplus_s, 1, slow->ranks) / 2;
     double last_tier_s = ldexp(first_tier_s, 1 - TIERS), tier_s = first_tier_s;
 
     if (!(last_tier_s > 0) || 2 * count_from(surplus_s, slow->ranks, first_tier_s) > slow->ranks)
-        return 0;
+        return;
     while (2 * count_from(surplus_s, slow->ranks, last_tier_s) > slow->ranks)
         last_tier_s *= 2;
     [[gnu::cleanup(pcs_free)]] double *repaired_s =
         take_culprits(slow, times, surplus_s, last_tier_s);
-    if (!repaired_s)
-        return -1;
     const double measured_s = sum_slowest_s(times, repaired_s, surplus_s, INFINITY);
     double least_s = sum_slowest_s(times, repaired_s, surplus_s, last_tier_s);
     while (tier_s > last_tier_s &&
@@ -127,37 +123,31 @@ static int choose_culprits(struct pcs_slow_ranks *slow, const struct pcs_step_ti
     if (count_from(surplus_s, slow->ranks, tier_s) < slow->n) {
         free(repaired_s);
         repaired_s = take_culprits(slow, times, surplus_s, tier_s);
-        if (!repaired_s)
-            return -1;
         least_s = sum_slowest_s(times, repaired_s, surplus_s, tier_s);
     }
     const double pace_s = find_pace_s(times, times->at, surplus_s);
     slow->set_pace = pace_s >= (1 + PACE_GAIN_MIN) * find_pace_s(times, repaired_s, surplus_s);
     if (!slow->set_pace && measured_s < (1 + PCS_REPAIR_GAIN_MIN) * least_s)
         pcs_slow_ranks_fini(slow);
-    return 0;
 }
 
-int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
-                        struct pcs_slow_ranks *slow)
+void pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
+                         struct pcs_slow_ranks *slow)
 {
-    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_TRY_NEW(double, times->ranks);
+    [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_NEW(double, times->ranks);
 
     *slow = (struct pcs_slow_ranks){
         .ranks = times->ranks, .steps = times->steps, .node_ranks = node_ranks};
-    if (!surplus_s || pcs_excess_find_suspects(times, node_ranks, surplus_s) < 0)
-        return -1;
-    return choose_culprits(slow, times, surplus_s);
+    pcs_excess_find_suspects(times, node_ranks, surplus_s);
+    choose_culprits(slow, times, surplus_s);
 }
 
-int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
-                       double total_s)
+void pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
+                        double total_s)
 {
     const struct pcs_slow_ranks old = *slow;
-    struct pcs_culprit *all = calloc(ranks, sizeof *all);
+    struct pcs_culprit *all = PCS_NEW(struct pcs_culprit, ranks);
 
-    if (!all)
-        return -1;
     slow->culprits = all;
     slow->ranks = ranks;
     slow->n = slow->culprits_n = 0;
@@ -179,7 +169,6 @@ int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_
         slow->set_pace |= factors[r] >= 1 + PACE_GAIN_MIN;
     }
     free(old.culprits);
-    return 0;
 }
 
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
@@ -194,14 +183,14 @@ void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow)
 double *pcs_slow_ranks_repair(const struct pcs_slow_ranks *slow, const struct pcs_step_times *times)
 {
     const size_t n = slow->culprits_n;
-    [[gnu::cleanup(pcs_free)]] struct pcs_culprit *culprits = PCS_TRY_NEW(struct pcs_culprit, n);
+    [[gnu::cleanup(pcs_free)]] struct pcs_culprit *culprits = PCS_NEW(struct pcs_culprit, n);
 
-    if (!culprits)
-        return NULL;
     for (size_t i = 0; i < n; i++)
         culprits[i] = slow->culprits[i];
-    [[gnu::cleanup(pcs_free)]] bool *slow_steps = allocate_steps(culprits, n, times->steps);
-    return slow_steps ? pcs_repair(times, culprits, n) : NULL;
+    bool *slow_steps = allocate_steps(culprits, n, times->steps);
+    double *repaired_s = pcs_repair(times, culprits, n);
+    free(slow_steps);
+    return repaired_s;
 }
 
 /* ---- what they are like ---------------------------------------------------------------------- */

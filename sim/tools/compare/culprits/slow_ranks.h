@@ -26,7 +26,7 @@ struct pcs_culprit {
 };
 
 /** @param culprits  in the order of their ranks; at least one rank is not among them
- *  @return the repaired times in the order of @p times, to free(); NULL when there is no memory */
+ *  @return the repaired times in the order of @p times, to free() */
 double *pcs_repair(const struct pcs_step_times *times, struct pcs_culprit *culprits, size_t n);
 
 struct pcs_slow_ranks {
@@ -41,10 +41,9 @@ struct pcs_slow_ranks {
     bool *slow_steps; /**< the memory of the culprits' steps; owned */
 };
 
-/** @param node_ranks  consecutive ranks that share a node; 0 if that is unknown
- *  @return 0, or -1 when there is no memory; in both cases the result must be released */
-int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
-                        struct pcs_slow_ranks *slow);
+/** @param node_ranks  consecutive ranks that share a node; 0 if that is unknown */
+void pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
+                         struct pcs_slow_ranks *slow);
 
 /**
  * Add the ranks that are known to be slow by a factor. The culprits then belong to a job of
@@ -52,10 +51,9 @@ int pcs_slow_ranks_find(const struct pcs_step_times *times, size_t node_ranks,
  *
  * @param factors  [ranks]; 1 for a healthy rank
  * @param total_s  the time of a healthy rank in all steps
- * @return 0, or -1 when there is no memory
  */
-int pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
-                       double total_s);
+void pcs_slow_ranks_add(struct pcs_slow_ranks *slow, const double *factors, size_t ranks,
+                        double total_s);
 
 /** Release the culprits, so that no rank is slow. */
 void pcs_slow_ranks_fini(struct pcs_slow_ranks *slow);
@@ -90,8 +88,7 @@ struct pcs_stages {
     bool has_outlier;    /**< some rank is clearly slower than the heaviest stage */
 };
 
-/** @param times  of rank r in step t at [r * steps + t]. @return 0, or -1 when there is no memory
- */
-int pcs_stages_find(const double *times, int ranks, uint32_t steps, struct pcs_stages *stages);
+/** @param times  of rank r in step t at [r * steps + t] */
+void pcs_stages_find(const double *times, int ranks, uint32_t steps, struct pcs_stages *stages);
 
 #endif

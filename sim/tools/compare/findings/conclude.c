@@ -204,12 +204,10 @@ enum pcs_status pcs_compare_conclude(struct pcs_comparison *c, struct pcs_error 
         return status;
     pcs_answer_choose(answer, &c->slow, slow_counted(c));
     pcs_compare_add_checks(c);
-    if (pcs_compare_add_caveats(c) < 0)
-        return PCS_FAIL_MEMORY(error);
+    pcs_compare_add_caveats(c);
     pcs_compare_explain(c);
     pcs_compare_explain_delivery(c);
-    if (pcs_compare_explain_scenario(c) < 0)
-        return PCS_FAIL_MEMORY(error);
+    pcs_compare_explain_scenario(c);
     answer->assumptions = c->assumptions.items;
     answer->warnings = c->warnings.items;
     answer->remarks = c->remarks.items;

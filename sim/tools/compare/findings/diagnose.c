@@ -20,7 +20,7 @@ static struct pcs_step_times times_of(const struct pcs_step_log *log)
     return (struct pcs_step_times){log->times_s, (size_t)log->ranks, log->steps};
 }
 
-int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
+void pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
 {
     struct pcs_step_times times = times_of(log);
 
@@ -28,33 +28,33 @@ int pcs_compare_repair(struct pcs_comparison *c, const struct pcs_step_log *log)
     if (c->keeps_delays)
         times.at = log->undelayed_s;
     double *repaired_s = pcs_slow_ranks_repair(&c->slow, &times);
-    for (size_t i = 0; repaired_s && c->keeps_delays && i < times.ranks * times.steps; i++)
+    for (size_t i = 0; c->keeps_delays && i < times.ranks * times.steps; i++)
         repaired_s[i] = log->times_s[i] - (times.at[i] - repaired_s[i]);
-    if (pcs_step_log_init_repaired(&c->repaired, log, repaired_s) < 0 ||
-        (pcs_compare_replays(&c->job) && pcs_step_log_find_pauses(&c->repaired) < 0))
-        return -1;
-    return pcs_step_log_add_copies(&c->repaired, log->job_ranks);
+    pcs_step_log_init_repaired(&c->repaired, log, repaired_s);
+    if (pcs_compare_replays(&c->job))
+        pcs_step_log_find_pauses(&c->repaired);
+    pcs_step_log_add_copies(&c->repaired, log->job_ranks);
 }
 
 /* The drawn delays of slow ranks stay if a repair of their work leaves no rank slow. */
-static int repair_first(struct pcs_comparison *c)
+static void repair_first(struct pcs_comparison *c)
 {
     [[gnu::cleanup(pcs_slow_ranks_fini)]] struct pcs_slow_ranks left = {};
 
     c->keeps_delays = c->first.log.undelayed_s;
-    if (pcs_compare_repair(c, &c->first.log) < 0)
-        return -1;
+    pcs_compare_repair(c, &c->first.log);
     if (!c->keeps_delays)
-        return 0;
+        return;
     const struct pcs_step_times times = times_of(&c->repaired);
-    const int rc = pcs_slow_ranks_find(&times, 0, &left);
+    pcs_slow_ranks_find(&times, 0, &left);
     c->keeps_delays = left.n == 0;
-    return rc < 0 || c->keeps_delays ? rc : pcs_compare_repair(c, &c->first.log);
+    if (!c->keeps_delays)
+        pcs_compare_repair(c, &c->first.log);
 }
 
 /* A stage is heavy in every step, so ranks that are slow only at times are looked at as repaired.
  */
-static int find_stages(struct pcs_comparison *c, const double *repaired_s)
+static void find_stages(struct pcs_comparison *c, const double *repaired_s)
 {
     const struct pcs_stages *stages = &c->stages;
     const size_t steady = pcs_slow_ranks_count_steady(&c->slow);
@@ -62,57 +62,56 @@ static int find_stages(struct pcs_comparison *c, const double *repaired_s)
     /* A layout settles the question, and a recording has its own. */
     if (!pcs_compare_is_measured(&c->job) || c->job.request->layout ||
         c->job.rules[0].scenario.replica_gpus > 1 || c->job.import->source == PCS_SOURCE_RECORDING)
-        return 0;
-    if (c->job.slowdowns) /* A slow host is no stage, so only the log itself can show any. */
-        return pcs_stages_find(c->job.measured.work_s, pcs_compare_own_replicas(&c->job),
-                               c->job.measured.steps, &c->stages);
-    if (pcs_stages_find(steady > 0 ? c->times : repaired_s, c->first.log.ranks, c->first.log.steps,
-                        &c->stages) < 0)
-        return -1;
+        return;
+    if (c->job.slowdowns) { /* A slow host is no stage, so only the log itself can show any. */
+        pcs_stages_find(c->job.measured.work_s, pcs_compare_own_replicas(&c->job),
+                        c->job.measured.steps, &c->stages);
+        return;
+    }
+    pcs_stages_find(steady > 0 ? c->times : repaired_s, c->first.log.ranks, c->first.log.steps,
+                    &c->stages);
     const bool is_typical = stages->n > 0 && !stages->has_outlier &&
                             (stages->n <= FEW_STAGES || stages->heaviest == stages->n - 1);
     c->answer.suspects_stages = pcs_slow_ranks_are_group(&c->slow) || (is_typical && steady > 0);
-    return 0;
 }
 
 /* Pauses matter more in a larger job, so its causes are found in a sample of its own steps. */
-static int split_copies(const struct pcs_sequence *sequence, double shares[PCS_CAUSES])
+static void split_copies(const struct pcs_sequence *sequence, double shares[PCS_CAUSES])
 {
     const size_t ranks = (size_t)sequence->log->job_ranks;
     const uint32_t steps = (uint32_t)MIN(sequence->steps, howmany(COPIED_TIMES, ranks));
-    double *by_step = calloc(steps * ranks, sizeof *by_step);
+    double *by_step = PCS_NEW(double, steps *ranks);
 
-    for (uint64_t i = 0; by_step && i < steps; i++)
+    for (uint64_t i = 0; i < steps; i++)
         pcs_sequence_times(sequence, (uint32_t)(i * sequence->steps / steps), &by_step[i * ranks],
                            NULL);
     [[gnu::cleanup(pcs_free)]] double *by_rank =
-        by_step ? pcs_times_transpose(by_step, steps, ranks) : NULL;
+        pcs_or_exit(pcs_times_transpose(by_step, steps, ranks));
     free(by_step);
-    return by_rank ? pcs_causes_split(by_rank, (int)ranks, steps, shares) : -1;
+    pcs_causes_split(by_rank, (int)ranks, steps, shares);
 }
 
 /* The waiting that the repair leaves is divided among the other causes. */
-static int find_causes(struct pcs_comparison *c, const double *repaired_s)
+static void find_causes(struct pcs_comparison *c, const double *repaired_s)
 {
     const struct pcs_step_log *log = c->slow.n > 0 ? &c->repaired : &c->first.log;
     const double all_s = c->first.sequence.mean.slowest_s - c->first.sequence.mean.mean_s;
     [[gnu::cleanup(pcs_sequence_fini)]] struct pcs_sequence healthy = {};
-    int rc = pcs_sequence_init(&healthy, log, &c->first.spec);
+
+    pcs_sequence_init(&healthy, log, &c->first.spec);
     const double left =
         all_s > 0 ? fmin((healthy.mean.slowest_s - healthy.mean.mean_s) / all_s, 1) : 1;
-
-    if (rc == 0)
-        rc = log->job_ranks > log->ranks
-                 ? split_copies(&healthy, c->answer.causes)
-                 : pcs_causes_split(repaired_s, log->ranks, log->steps, c->answer.causes);
+    if (log->job_ranks > log->ranks)
+        split_copies(&healthy, c->answer.causes);
+    else
+        pcs_causes_split(repaired_s, log->ranks, log->steps, c->answer.causes);
     for (int i = 0; i < PCS_CAUSES; i++)
         c->answer.causes[i] *= left;
     c->answer.causes[PCS_CAUSE_SLOW_RANKS] += 1 - left;
-    return rc;
 }
 
 /* Slow hosts that the log does not hold need no search, and the repaired job simply lacks them. */
-static int add_slow_hosts(struct pcs_comparison *c)
+static void add_slow_hosts(struct pcs_comparison *c)
 {
     const struct pcs_step_log *log = &c->first.log;
     int slow_n = 0;
@@ -121,23 +120,25 @@ static int add_slow_hosts(struct pcs_comparison *c)
         slow_n += log->slowdowns[r] > 1 + PCS_REPAIR_GAIN_MIN;
     if (slow_n == 0 || 2 * slow_n > log->job_ranks) {
         c->repaired.slowdowns = log->slowdowns;
-        return 0;
+        return;
     }
-    return c->slow.n == 0 && repair_first(c) < 0
-               ? -1
-               : pcs_slow_ranks_add(&c->slow, log->slowdowns, (size_t)log->job_ranks,
-                                    c->first.sequence.mean.mean_s * log->steps);
+    if (c->slow.n == 0)
+        repair_first(c);
+    pcs_slow_ranks_add(&c->slow, log->slowdowns, (size_t)log->job_ranks,
+                       c->first.sequence.mean.mean_s * log->steps);
 }
 
-int pcs_compare_diagnose(struct pcs_comparison *c)
+void pcs_compare_diagnose(struct pcs_comparison *c)
 {
     const struct pcs_step_times times = times_of(&c->first.log);
 
-    if (pcs_slow_ranks_find(&times, (size_t)pcs_compare_recorded_node(&c->job), &c->slow) < 0 ||
-        (c->slow.n > 0 && repair_first(c) < 0) || add_slow_hosts(c) < 0)
-        return -1;
+    pcs_slow_ranks_find(&times, (size_t)pcs_compare_recorded_node(&c->job), &c->slow);
+    if (c->slow.n > 0)
+        repair_first(c);
+    add_slow_hosts(c);
     [[gnu::cleanup(pcs_free)]] double *own_s =
         c->slow.n > 0 ? pcs_step_log_by_rank(&c->repaired) : NULL;
     const double *repaired_s = c->slow.n > 0 ? own_s : c->times;
-    return repaired_s && find_stages(c, repaired_s) == 0 ? find_causes(c, repaired_s) : -1;
+    find_stages(c, repaired_s);
+    find_causes(c, repaired_s);
 }

@@ -2,11 +2,11 @@
  * Simulates a few typical steps again for the page's picture, under the baseline and the advice.
  */
 #include <math.h>
-#include <stdlib.h>
 #include <sys/param.h>
 
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/comparison.h"
 
 /* The usual compute time is the median of at most this many evenly spaced steps. */
@@ -87,18 +87,17 @@ static void record_timeline(void *context, size_t i, const atomic_bool *stop)
 
     if (!is_drawn(c, (int)i))
         return;
-    struct pcs_timeline_step *steps = calloc((size_t)c->job.replicas * PCS_TIMELINE_STEPS,
-                                             sizeof *steps),
-                             *end = steps;
+    struct pcs_timeline_step *steps =
+        PCS_NEW(struct pcs_timeline_step, (size_t)c->job.replicas * PCS_TIMELINE_STEPS);
+    struct pcs_timeline_step *end = steps;
     const struct pcs_compare_observer observer = {
         .step = keep_step, .context = &end, .steps = PCS_TIMELINE_STEPS};
     segment.first = c->answer.timeline_step;
     trial.stop = stop;
     trial.machine = plan->resample_machine;
-    plan->status = steps ? pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error)
-                         : PCS_FAIL_MEMORY(&plan->error);
+    plan->status = pcs_trial_run_segment(&trial, &segment, &observer, &unused, &plan->error);
     c->answer.rules[i].steps = c->timelines[i > 0] = steps;
-    c->answer.rules[i].steps_n = steps ? (size_t)(end - steps) : 0;
+    c->answer.rules[i].steps_n = (size_t)(end - steps);
 }
 
 enum pcs_status pcs_compare_record_timelines(struct pcs_comparison *c, struct pcs_error *error)

@@ -167,7 +167,7 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
     job->gradient_bytes = job->sync.collective.bytes;
     job->allreduce_s = estimate_allreduce(job->sync);
     if (isnan(job->allreduce_s) && job->sync.platform.model != PCS_PLATFORM_FILE)
-        return pcs_error_memory(error, NULL);
+        pcs_exit_without_memory();
     job->buckets = request->no_overlap ? 1 : request->buckets;
     if (job->buckets == 0 && layers && !pcs_compare_outgrows_recording(job) &&
         layers->n <= PCS_BUCKETS_MAX && pcs_layers_elements(layers) > 0) {
@@ -181,8 +181,7 @@ int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *er
     return 0;
 }
 
-int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario,
-                             struct pcs_error *error)
+void pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario)
 {
     struct pcs_collective_spec *c = &scenario->collective;
     const size_t size = pcs_type_size(c->type);
@@ -193,8 +192,7 @@ int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenari
         const double elements = scale * (double)(layers->starts[i + 1] - layers->starts[i]);
         if (pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1)) < 0 ||
             (layers->ready && pcs_layers_add_ready(c->table, layers->ready[i]) < 0))
-            return pcs_error_memory(error, NULL);
+            pcs_exit_without_memory();
     }
     c->bytes = size * pcs_layers_elements(c->table);
-    return 0;
 }

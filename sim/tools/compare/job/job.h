@@ -42,9 +42,9 @@ struct pcs_real_work {
     struct pcs_own_table real, measured;
 };
 
-/** Blocks. The work must be released whatever the result. @return 0, or -1 when out of memory */
-int pcs_real_work_init(struct pcs_real_work *work, const struct pcs_import_result *real,
-                       const struct pcs_import_result *measured);
+/** Blocks. */
+void pcs_real_work_init(struct pcs_real_work *work, const struct pcs_import_result *real,
+                        const struct pcs_import_result *measured);
 void pcs_real_work_fini(struct pcs_real_work *work);
 
 /** A recorded real run. */
@@ -308,8 +308,7 @@ int pcs_compare_find_run_steps(struct pcs_compare_job *job, struct pcs_error *er
 /** Decide how the gradient is sent. */
 int pcs_compare_choose_buckets(struct pcs_compare_job *job, struct pcs_error *error);
 /** Give a rule's scenario one bucket for each of @p layers, scaled to its gradient. */
-int pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario,
-                             struct pcs_error *error);
+void pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenario *scenario);
 int pcs_compare_read_rules(struct pcs_compare_job *job, struct pcs_error *error);
 
 #endif

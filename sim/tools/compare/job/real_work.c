@@ -9,6 +9,7 @@
 
 #include "analysis/measure/measure.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/job/job.h"
 
 struct pcs_loop_outline pcs_loop_outline_of(const struct pcs_import_result *measured)
@@ -37,21 +38,22 @@ static const char *find_manifest(const struct pcs_import_result *read)
     return NULL;
 }
 
-/* The table stays empty if a report would refuse the files. @return 0, or -1 when out of memory */
-static int read_as_report(const char *directory, struct pcs_own_table *table)
+/* The table stays empty if a report would refuse the files. */
+static void read_as_report(const char *directory, struct pcs_own_table *table)
 {
     const struct pcs_measure_options options = {.warmup_rule = PCS_WARMUP_OF_RUN};
     struct pcs_run *run = NULL;
     struct pcs_error error;
-    int runs_n = 0, rc = 0;
+    int runs_n = 0;
 
     if (!pcs_is_recording(directory))
-        return 0;
+        return;
     if (pcs_runs_read(directory, false, &run, &runs_n, &error) < 0 ||
         pcs_run_measure(run, &options, &error) < 0) {
-        rc = error.failure == PCS_FAILURE_MEMORY ? -1 : 0;
+        if (error.failure == PCS_FAILURE_MEMORY)
+            pcs_exit_without_memory();
     } else if (pcs_own_times_measure(run) < 0) {
-        rc = -1;
+        pcs_exit_without_memory();
     } else {
         *table = pcs_own_table_of(run);
         table->name = NULL;
@@ -60,20 +62,17 @@ static int read_as_report(const char *directory, struct pcs_own_table *table)
     if (runs_n > 0)
         pcs_run_fini(run);
     free(run);
-    return rc;
 }
 
-static int take_imported(const struct pcs_import_result *read, int ranks,
-                         struct pcs_own_table *table)
+static void take_imported(const struct pcs_import_result *read, int ranks,
+                          struct pcs_own_table *table)
 {
     const uint32_t steps = read->table->steps, warmup = read->is_mpi && steps > 1;
 
-    *table = (struct pcs_own_table){.calls = calloc(steps, sizeof *table->calls),
+    *table = (struct pcs_own_table){.calls = PCS_NEW(struct pcs_own_times, steps),
                                     .calls_n = steps - warmup,
                                     .step_s = read->step_s,
                                     .origin = pcs_import_work_origin(read)};
-    if (!table->calls)
-        return -1;
     for (int rank = 0; rank < ranks; rank++) {
         for (uint32_t step = warmup; step < steps; step++) {
             const double own_s = pcs_trace_at(read->table, rank, step);
@@ -82,28 +81,27 @@ static int take_imported(const struct pcs_import_result *read, int ranks,
             call->slowest_s = fmax(call->slowest_s, own_s);
         }
     }
-    return 0;
 }
 
-static int read_table(const struct pcs_import_result *read, int ranks, struct pcs_own_table *table)
+static void read_table(const struct pcs_import_result *read, int ranks, struct pcs_own_table *table)
 {
     const bool is_whole = read->source == PCS_SOURCE_RECORDING && ranks == read->job_ranks;
     const char *manifest = is_whole ? find_manifest(read) : NULL;
 
-    if (manifest && read_as_report(pcs_path_directory(manifest).text, table) < 0)
-        return -1;
-    return table->calls ? 0 : take_imported(read, ranks, table);
+    if (manifest)
+        read_as_report(pcs_path_directory(manifest).text, table);
+    if (!table->calls)
+        take_imported(read, ranks, table);
 }
 
-int pcs_real_work_init(struct pcs_real_work *work, const struct pcs_import_result *real,
-                       const struct pcs_import_result *measured)
+void pcs_real_work_init(struct pcs_real_work *work, const struct pcs_import_result *real,
+                        const struct pcs_import_result *measured)
 {
     const int ranks = MIN(real->table->ranks, measured->table->ranks);
 
-    *work = (struct pcs_real_work){.real.calls = NULL};
-    if (read_table(real, ranks, &work->real) < 0)
-        return -1;
-    return read_table(measured, ranks, &work->measured);
+    *work = (struct pcs_real_work){};
+    read_table(real, ranks, &work->real);
+    read_table(measured, ranks, &work->measured);
 }
 
 void pcs_real_work_fini(struct pcs_real_work *work)

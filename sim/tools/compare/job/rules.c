@@ -197,7 +197,7 @@ static int complete_rule(const struct pcs_compare_job *job, struct pcs_compare_r
     const struct pcs_layers *layers =
         rule->is_halved && job->buckets == 0 ? job->sync.collective.table : job->layers;
     if (layers && own->buckets > 1 && !has_own_buckets(rule->name))
-        return pcs_compare_apply_layers(layers, scenario, error);
+        pcs_compare_apply_layers(layers, scenario);
     return 0;
 }
 

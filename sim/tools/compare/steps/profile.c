@@ -2,10 +2,10 @@
  * The load of each step, summed over the seeds. What stands out in it is not one seed's chance.
  */
 #include <math.h>
-#include <stdlib.h>
 
 #include <gsl/gsl_statistics_double.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/steps/step_log.h"
 
 /* A step that holds more of the waiting than this makes the answer. */
@@ -35,19 +35,16 @@ static void find_worst_step(struct pcs_step_profile *profile)
     profile->worst_share = can_tell && worst_s > WORST_SHARE * sum_s ? worst_s / sum_s : 0;
 }
 
-int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log)
+void pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log)
 {
     if (!profile->loads)
-        profile->loads = calloc(log->steps, sizeof *profile->loads);
-    if (!profile->loads)
-        return -1;
+        profile->loads = PCS_NEW(struct pcs_step_load, log->steps);
     profile->steps = log->steps;
     for (uint32_t t = 0; t < log->steps; t++) {
         profile->loads[t].slowest_s += log->at[t].load.slowest_s;
         profile->loads[t].mean_s += log->at[t].load.mean_s;
     }
     find_worst_step(profile);
-    return 0;
 }
 
 /* @param first_s, rest_s  the same member of the first load of each part */

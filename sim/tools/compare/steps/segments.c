@@ -22,10 +22,8 @@ static int by_falling_waiting(const void *left, const void *right)
 
 static struct block *sort_blocks(const struct pcs_sequence *s, uint32_t block_steps, size_t n)
 {
-    struct block *blocks = PCS_TRY_NEW(struct block, n);
+    struct block *blocks = PCS_NEW(struct block, n);
 
-    if (!blocks)
-        return NULL;
     for (uint32_t i = 0; i < s->steps; i++) {
         blocks[i / block_steps].first = i - i % block_steps;
         blocks[i / block_steps].waiting_s += s->loads[i].slowest_s - s->loads[i].mean_s;
@@ -103,12 +101,10 @@ struct pcs_segment *pcs_segments_choose(const struct pcs_sequence *s,
     const uint32_t affordable = MAX(howmany(limits->total_steps, block), 1);
     const size_t blocks_n = howmany(s->steps, block);
     [[gnu::cleanup(pcs_free)]] struct block *blocks = sort_blocks(s, block, blocks_n);
-    struct pcs_segment *segments = blocks ? calloc(affordable, sizeof *segments) : NULL;
-
-    if (!segments)
-        return NULL;
+    struct pcs_segment *segments = PCS_NEW(struct pcs_segment, affordable);
     struct pcs_segment segment = {
         .steps = block, .end = s->steps, .padding = blocks[blocks_n / 2].first};
+
     if (s->pass_steps <= affordable * block) {
         segment.end = affordable * block / s->pass_steps * s->pass_steps;
         *n = cover(limits, segment, segments);

@@ -24,7 +24,7 @@ struct pcs_segment_limits {
     uint32_t total_steps;   /**< likewise for all segments together */
 };
 
-/** @return @p n segments, to free(); NULL when there is no memory */
+/** @return @p n segments, to free() */
 struct pcs_segment *pcs_segments_choose(const struct pcs_sequence *sequence,
                                         const struct pcs_segment_limits *limits, size_t *n);
 

@@ -82,17 +82,18 @@ static void draw_order(struct pcs_sequence *s, const struct pcs_sequence_spec *s
     }
 }
 
-static int draw_shifts(struct pcs_sequence *s, gsl_rng *rng)
+static void draw_shifts(struct pcs_sequence *s, gsl_rng *rng)
 {
-    [[gnu::cleanup(pcs_free)]] uint8_t *groups = PCS_TRY_NEW(uint8_t, s->pass_steps);
+    [[gnu::cleanup(pcs_free)]] uint8_t *groups = PCS_NEW(uint8_t, s->pass_steps);
 
-    for (uint32_t i = 0; groups && !s->shifts_levels && i < s->pass_steps; i++)
+    for (uint32_t i = 0; !s->shifts_levels && i < s->pass_steps; i++)
         groups[i] = s->log->copies.groups[s->order[i]];
-    return groups ? pcs_shifts_init(&s->shifts, groups, s->pass_steps, rng) : -1;
+    if (pcs_shifts_init(&s->shifts, groups, s->pass_steps, rng) < 0)
+        pcs_exit_without_memory();
 }
 
-int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
-                      const struct pcs_sequence_spec *spec)
+void pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
+                       const struct pcs_sequence_spec *spec)
 {
     const uint32_t n = log->steps - spec->omits_step;
     const uint32_t steps = pcs_shifts_steps(n);
@@ -102,16 +103,13 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
                                .steps = steps,
                                .shifts_levels = spec->shifts_levels,
                                .is_balanced = spec->is_balanced,
-                               .order = PCS_TRY_NEW(uint32_t, n),
-                               .loads = PCS_TRY_NEW(struct pcs_step_load, steps)};
-    if (!s->order || !s->loads)
-        return -1;
+                               .order = PCS_NEW(uint32_t, n),
+                               .loads = PCS_NEW(struct pcs_step_load, steps)};
     gsl_rng *rng = pcs_or_exit(pcs_stream_create(spec->seed, PCS_PURPOSE_TRACE_COPIES, 0));
     draw_order(s, spec, rng);
-    const int rc = log->job_ranks > log->ranks ? draw_shifts(s, rng) : 0;
+    if (log->job_ranks > log->ranks)
+        draw_shifts(s, rng);
     gsl_rng_free(rng);
-    if (rc < 0)
-        return -1;
     for (uint32_t i = 0; i < steps; i++)
         s->loads[i] = load_at(s, i);
     for (size_t r = 0; log->slowdowns && r < (size_t)log->job_ranks; r++)
@@ -123,7 +121,6 @@ int pcs_sequence_init(struct pcs_sequence *s, const struct pcs_step_log *log,
         s->mean.slowest_s += s->loads[i].slowest_s / steps;
         s->mean.mean_s += s->loads[i].mean_s / steps;
     }
-    return 0;
 }
 
 void pcs_sequence_fini(struct pcs_sequence *s)
@@ -131,7 +128,7 @@ void pcs_sequence_fini(struct pcs_sequence *s)
     free(s->order);
     pcs_shifts_fini(&s->shifts);
     free(s->loads);
-    *s = (struct pcs_sequence){.log = NULL};
+    *s = (struct pcs_sequence){};
 }
 
 /* A copy takes the share of the step whose time it repeats. */
@@ -211,18 +208,17 @@ bool pcs_sequence_has_barrier(const struct pcs_sequence *s, uint32_t position)
     return s->log->barriers && s->log->barriers[s->order[position % s->steps % s->pass_steps]];
 }
 
-int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
-                           const double *factors)
+void pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
+                            const double *factors)
 {
     const size_t ranks = (size_t)log->job_ranks, n = ranks * log->steps;
-    double *times_s = calloc(n, sizeof *times_s);
-    [[gnu::cleanup(pcs_free)]] double *before_s = PCS_TRY_NEW(double, ranks);
-    float *shares = log->backward_shares ? calloc(n, sizeof *shares) : NULL;
+    double *times_s = PCS_NEW(double, n);
+    [[gnu::cleanup(pcs_free)]] double *before_s = PCS_NEW(double, ranks);
+    float *shares = log->backward_shares ? PCS_NEW(float, n) : NULL;
     [[gnu::cleanup(pcs_sequence_fini)]] struct pcs_sequence s = {};
-    const bool has_memory = pcs_sequence_init(&s, log, spec) == 0 && times_s && before_s &&
-                            (shares || !log->backward_shares);
 
-    for (uint32_t t = 0; has_memory && t < log->steps; t++) {
+    pcs_sequence_init(&s, log, spec);
+    for (uint32_t t = 0; t < log->steps; t++) {
         double *step_s = &times_s[t * ranks];
         fill_times(&s, t, step_s, shares ? before_s : NULL);
         for (size_t r = 0; r < ranks; r++) {
@@ -238,5 +234,4 @@ int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_s
     log->times_s = times_s;
     log->backward_shares = shares;
     log->ranks = log->job_ranks;
-    return has_memory ? 0 : -1;
 }

@@ -28,9 +28,8 @@ struct pcs_sequence {
     struct pcs_step_load mean;   /**< of the loads */
 };
 
-/** @return 0, or -1 when there is no memory; in both cases the sequence must be released */
-int pcs_sequence_init(struct pcs_sequence *sequence, const struct pcs_step_log *log,
-                      const struct pcs_sequence_spec *spec);
+void pcs_sequence_init(struct pcs_sequence *sequence, const struct pcs_step_log *log,
+                       const struct pcs_sequence_spec *spec);
 void pcs_sequence_fini(struct pcs_sequence *sequence);
 
 /**
@@ -46,13 +45,9 @@ void pcs_sequence_times(const struct pcs_sequence *sequence, uint32_t position, 
 /** @return whether the step at @p position begins with a barrier */
 bool pcs_sequence_has_barrier(const struct pcs_sequence *sequence, uint32_t position);
 
-/**
- * Multiply the times of each rank of the job by its factor. A copy can be slow too, so the copies
- * of the sequence @p spec become ranks of the log.
- *
- * @return 0, or -1 when there is no memory
- */
-int pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
-                           const double *factors);
+/** Multiply the times of each rank of the job by its factor. A copy can be slow too, so the copies
+ *  of the sequence @p spec become ranks of the log. */
+void pcs_sequence_slow_down(struct pcs_step_log *log, const struct pcs_sequence_spec *spec,
+                            const double *factors);
 
 #endif

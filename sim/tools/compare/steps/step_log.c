@@ -38,15 +38,15 @@ struct pcs_step_load pcs_step_load_of(const double *times_s, size_t n)
     return (struct pcs_step_load){slowest_s, n > 0 ? fmin(sum_s / (double)n, slowest_s) : 0};
 }
 
-static int allocate(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps)
+/* @param times_s  which the log takes over */
+static void allocate(struct pcs_step_log *log, double *times_s, int ranks, uint32_t steps)
 {
     *log = (struct pcs_step_log){.ranks = ranks,
                                  .job_ranks = ranks,
                                  .steps = steps,
-                                 .at = calloc(steps, sizeof *log->at),
+                                 .at = PCS_NEW(struct pcs_log_step, steps),
                                  .copies.duty_rank = -1};
     log->times_s = times_s;
-    return log->times_s && log->at ? 0 : -1;
 }
 
 /* @param offsets  of each member of each replica in a step of the table */
@@ -92,57 +92,52 @@ static void combine_backward_shares(struct pcs_step_log *log, uint32_t step,
     }
 }
 
-static int allocate_backward_shares(struct pcs_step_log *log, bool has_shares)
+static void allocate_backward_shares(struct pcs_step_log *log)
 {
-    if (!has_shares)
-        return 0;
-    log->backward_shares = calloc((size_t)log->ranks * log->steps, sizeof *log->backward_shares);
-    return log->backward_shares ? 0 : -1;
+    log->backward_shares = PCS_NEW(float, (size_t)log->ranks * log->steps);
 }
 
-static int combine(struct pcs_step_log *log, const struct pcs_time_table *table,
-                   const struct pcs_job_layout *layout, int ranks)
+static void combine(struct pcs_step_log *log, const struct pcs_time_table *table,
+                    const struct pcs_job_layout *layout, int ranks)
 {
     const int members = pcs_job_layout_members(layout);
-    [[gnu::cleanup(pcs_free)]] size_t *offsets = PCS_TRY_NEW(size_t, ranks *members);
-    [[gnu::cleanup(pcs_free)]] double *members_s = PCS_TRY_NEW(double, members);
-    double *times_s = calloc((size_t)ranks * table->steps, sizeof *times_s);
-    const bool has_memory = allocate(log, times_s, ranks, table->steps) == 0 && offsets &&
-                            members_s && allocate_backward_shares(log, table->backward_shares) == 0;
+    [[gnu::cleanup(pcs_free)]] size_t *offsets = PCS_NEW(size_t, ranks *members);
+    [[gnu::cleanup(pcs_free)]] double *members_s = PCS_NEW(double, members);
 
+    allocate(log, PCS_NEW(double, (size_t)ranks * table->steps), ranks, table->steps);
+    if (table->backward_shares)
+        allocate_backward_shares(log);
     log->barriers = table->barriers;
-    for (int i = 0; has_memory && i < ranks * members; i++)
+    for (int i = 0; i < ranks * members; i++)
         offsets[i] =
             (size_t)pcs_job_layout_rank(layout, i / members, i % members) * table->rank_stride;
-    for (uint32_t t = 0; has_memory && t < log->steps; t++) {
+    for (uint32_t t = 0; t < log->steps; t++) {
         combine_step(log, t, table, layout, offsets, members_s);
         if (log->backward_shares)
             combine_backward_shares(log, t, table, (size_t)members, offsets);
     }
-    return has_memory ? 0 : -1;
 }
 
-int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
-                      const struct pcs_job_layout *layout, int ranks)
+void pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
+                       const struct pcs_job_layout *layout, int ranks)
 {
     struct pcs_time_table work = *table;
     struct pcs_step_log undelayed;
 
-    if (combine(log, table, layout, ranks) < 0)
-        return -1;
+    combine(log, table, layout, ranks);
     if (!table->delay_s)
-        return 0;
+        return;
     work.delay_s = NULL;
-    const int rc = combine(&undelayed, &work, layout, ranks);
+    combine(&undelayed, &work, layout, ranks);
     log->undelayed_s = undelayed.times_s;
     free(undelayed.at);
     log->has_delays = pcs_job_layout_members(layout) == 1;
-    if (rc < 0 || allocate_backward_shares(log, log->has_delays) < 0)
-        return -1;
-    for (size_t i = 0; log->has_delays && i < (size_t)ranks * log->steps; i++)
+    if (!log->has_delays)
+        return;
+    allocate_backward_shares(log);
+    for (size_t i = 0; i < (size_t)ranks * log->steps; i++)
         log->backward_shares[i] =
             log->times_s[i] > 0 ? (float)(log->undelayed_s[i] / log->times_s[i]) : 1;
-    return 0;
 }
 
 /* @return the mean backward pass among the times that a repair has changed, or among the others */
@@ -166,6 +161,7 @@ static void repair_backward_shares(struct pcs_step_log *log, const struct pcs_st
     const size_t ranks = (size_t)log->ranks;
     const double usual_s = mean_backward_s(original, log->times_s, 0, 1, false);
 
+    allocate_backward_shares(log);
     for (size_t r = 0; r < ranks; r++) {
         const double own_s = mean_backward_s(original, log->times_s, r, ranks, true);
         const double kept = own_s > usual_s ? usual_s / own_s : 1;
@@ -178,22 +174,19 @@ static void repair_backward_shares(struct pcs_step_log *log, const struct pcs_st
     }
 }
 
-int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
-                               double *times_s)
+void pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
+                                double *times_s)
 {
     const size_t ranks = (size_t)original->ranks;
 
-    if (allocate(log, times_s, original->ranks, original->steps) < 0 ||
-        allocate_backward_shares(log, original->backward_shares) < 0)
-        return -1;
+    allocate(log, times_s, original->ranks, original->steps);
     log->has_delays = original->has_delays;
     for (size_t t = 0; t < log->steps; t++) {
         log->at[t].load = pcs_step_load_of(&times_s[t * ranks], ranks);
         log->at[t].balance = 1;
     }
-    if (log->backward_shares)
+    if (original->backward_shares)
         repair_backward_shares(log, original);
-    return 0;
 }
 
 static bool tie(double lower_s, double higher_s)
@@ -239,37 +232,31 @@ static void add_noise(struct pcs_step_log *log, double digit_s)
     gsl_rng_free(rng);
 }
 
-int pcs_step_log_break_ties(struct pcs_step_log *log)
+void pcs_step_log_break_ties(struct pcs_step_log *log)
 {
     const size_t steps = MIN(log->steps, howmany(TIMES_SAMPLED, (size_t)log->ranks));
-    [[gnu::cleanup(pcs_free)]] double *sorted_s = PCS_TRY_NEW(double, steps *(size_t)log->ranks);
+    [[gnu::cleanup(pcs_free)]] double *sorted_s = PCS_NEW(double, steps *(size_t)log->ranks);
 
-    if (!sorted_s)
-        return -1;
     log->rounding_s = find_digit_s(log, steps, sorted_s);
     if (log->rounding_s > 0)
         add_noise(log, log->rounding_s);
-    return 0;
 }
 
-int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks)
+void pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks)
 {
     const size_t ranks = (size_t)log->ranks, bytes = ranks * log->steps * sizeof *log->times_s;
 
     log->job_ranks = job_ranks;
     if (job_ranks == log->ranks)
-        return 0;
-    double *times_s = malloc(bytes);
-    if (times_s)
-        memcpy(times_s, log->times_s, bytes);
+        return;
+    double *times_s = memcpy(pcs_or_exit(malloc(bytes)), log->times_s, bytes);
     if (pcs_copies_init(&log->copies, times_s, log->ranks, log->steps) < 0)
-        return -1;
+        pcs_exit_without_memory();
     for (size_t t = 0; t < log->steps; t++) {
         const double *copied_s = &log->copies.times_s[t * ranks];
         log->at[t].copy = pcs_step_load_of(copied_s, ranks);
         log->at[t].last_copy = pcs_step_load_of(copied_s, (size_t)job_ranks % ranks);
     }
-    return 0;
 }
 
 /* Tukey's fence for far outliers, but at least a tenth above the upper quartile. */
@@ -285,14 +272,12 @@ static double find_fence(const struct pcs_step_log *log, size_t rank)
     return high_s + fmax(3 * (high_s - low_s), 0.1 * high_s);
 }
 
-int pcs_step_log_find_pauses(struct pcs_step_log *log)
+void pcs_step_log_find_pauses(struct pcs_step_log *log)
 {
     const size_t ranks = (size_t)log->ranks;
-    double *fences_s = calloc(ranks, sizeof *fences_s);
+    double *fences_s = PCS_NEW(double, ranks);
     bool has_pause = false;
 
-    if (!fences_s)
-        return -1;
     for (size_t r = 0; r < ranks; r++)
         fences_s[r] = find_fence(log, r);
     for (size_t t = 0; t < log->steps && !has_pause; t++)
@@ -302,12 +287,11 @@ int pcs_step_log_find_pauses(struct pcs_step_log *log)
         log->pause_above_s = fences_s;
     else
         free(fences_s);
-    return 0;
 }
 
 double *pcs_step_log_by_rank(const struct pcs_step_log *log)
 {
-    return pcs_times_transpose(log->times_s, log->steps, (size_t)log->ranks);
+    return pcs_or_exit(pcs_times_transpose(log->times_s, log->steps, (size_t)log->ranks));
 }
 
 void pcs_step_log_fini(struct pcs_step_log *log)
@@ -318,5 +302,5 @@ void pcs_step_log_fini(struct pcs_step_log *log)
     pcs_copies_fini(&log->copies);
     free(log->pause_above_s);
     free(log->backward_shares);
-    *log = (struct pcs_step_log){.ranks = 0};
+    *log = (struct pcs_step_log){};
 }

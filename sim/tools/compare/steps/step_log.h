@@ -1,7 +1,6 @@
 /*
  * The compute times of a job's replicas, step by step, and what is needed to copy them for a larger
- * job. From here on, a rank is a replica. Functions return 0, or -1 when there is no memory; in
- * both cases the log must be released.
+ * job. From here on, a rank is a replica.
  */
 #ifndef PCS_COMPARE_STEP_LOG_H
 #define PCS_COMPARE_STEP_LOG_H
@@ -54,30 +53,29 @@ struct pcs_step_log {
 };
 
 /** Combine the members of the first @p ranks replicas of @p table. */
-int pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
-                      const struct pcs_job_layout *layout, int ranks);
+void pcs_step_log_init(struct pcs_step_log *log, const struct pcs_time_table *table,
+                       const struct pcs_job_layout *layout, int ranks);
 
 /**
  * Make the log of @p original after a repair. Its times keep the pauses that were not removed.
  *
- * @param times_s  [step * ranks + rank], from malloc(), which the log takes over; or NULL if that
- *                 allocation failed
+ * @param times_s  [step * ranks + rank], from malloc(), which the log takes over
  */
-int pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
-                               double *times_s);
+void pcs_step_log_init_repaired(struct pcs_step_log *log, const struct pcs_step_log *original,
+                                double *times_s);
 
 /** Rounded times make ranks arrive at exactly the same moment, and all would count as on time. Real
  *  ranks never do, so a log with many ties gets a little noise. It must have no copies yet. */
-int pcs_step_log_break_ties(struct pcs_step_log *log);
+void pcs_step_log_break_ties(struct pcs_step_log *log);
 
 /** Let the log stand for @p job_ranks ranks, which are at least as many as it has. */
-int pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);
+void pcs_step_log_add_copies(struct pcs_step_log *log, int job_ranks);
 
 /** Set pause_above_s. A pause lies outside the backward pass, so no bucket waits for a part of it.
  */
-int pcs_step_log_find_pauses(struct pcs_step_log *log);
+void pcs_step_log_find_pauses(struct pcs_step_log *log);
 
-/** @return the times indexed [rank * steps + step], to free(); NULL when there is no memory */
+/** @return the times indexed [rank * steps + step], to free() */
 double *pcs_step_log_by_rank(const struct pcs_step_log *log);
 
 struct pcs_step_load pcs_step_load_of(const double *times_s, size_t n);
@@ -93,8 +91,8 @@ struct pcs_step_profile {
     double worst_share; /**< of all waiting in that step, if it makes the answer; or 0 */
 };
 
-/** All logs must have the same steps. @return 0, or -1 when there is no memory */
-int pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log);
+/** All logs must have the same steps. */
+void pcs_step_profile_add(struct pcs_step_profile *profile, const struct pcs_step_log *log);
 
 /** @return whether the first @p steps are so unlike the others that they can change a gain */
 bool pcs_step_profile_starts_unusually(const struct pcs_step_profile *profile, uint32_t steps);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/tools/compare/trials/variant.h"
 
 /* A step of one rank. */
@@ -165,18 +166,16 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
     struct gathering g = {.observer = observer,
                           .ranks = (size_t)scenario->ranks,
                           .steps = scenario->steps,
-                          .open = calloc(scenario->steps, sizeof *g.open)};
+                          .open = PCS_NEW(struct open_step, scenario->steps)};
     struct pcs_recorder recorder = {.context = &g,
                                     .row = take_row,
                                     .wants = {[PCS_FILE_STEPS] = true, [PCS_FILE_ROUNDS] = true},
                                     .stop = run.stop};
-    enum pcs_status status = PCS_FAILED;
+    enum pcs_status status;
 
     if (observer->counted)
         memset(observer->counted, 0, g.ranks * sizeof *observer->counted);
-    if (!g.open) {
-        g.lacks_memory = true;
-    } else if (machine == PCS_ON_ROUNDS) {
+    if (machine == PCS_ON_ROUNDS) {
         run.recorder = observer->steps > 0 ? &recorder : NULL;
         run.recorded_steps = observer->steps;
         run.counted = observer->counted;
@@ -185,7 +184,7 @@ enum pcs_status pcs_compare_measure(enum pcs_simulator machine, struct pcs_round
         g.counted = observer->counted;
         status = pcs_simulate_on(machine, scenario, &recorder, error);
     }
-    while (g.open && g.closed < g.steps)
+    while (g.closed < g.steps)
         close_step(&g);
     free(g.open);
     if (machine != PCS_ON_ROUNDS)

@@ -87,9 +87,8 @@ enum pcs_status pcs_trial_input_init(struct pcs_trial_input *input, const struct
                                      const struct pcs_segment *segment, struct pcs_error *error);
 void pcs_trial_input_fini(struct pcs_trial_input *input);
 
-/** Find about @p steps consecutive steps whose waiting is most like that of the whole variant. */
-enum pcs_status pcs_trial_find_typical_steps(const struct pcs_trial *trial, uint32_t steps,
-                                             struct pcs_segment *segment, struct pcs_error *error);
+/** @return about @p steps consecutive steps whose waiting is most like that of the whole variant */
+struct pcs_segment pcs_trial_find_typical_steps(const struct pcs_trial *trial, uint32_t steps);
 
 /** Calibrate the rounds machine on such steps. The caller owns the calibration. */
 enum pcs_status pcs_trial_calibrate(const struct pcs_trial *trial, uint32_t steps,

@@ -17,7 +17,7 @@ static void draw_healthy(struct random_job *job, gsl_rng *rng)
     const enum background background = job->background;
     const double rate = gsl_ran_flat(rng, 0.002, 0.02);
     size_t phases[JOB_RANKS_MAX];
-    bool has_spell[JOB_RANKS_MAX] = {false}, node_stalls = false;
+    bool has_episode[JOB_RANKS_MAX] = {false}, node_stalls = false;
 
     for (size_t r = 0; r < JOB_RANKS_MAX; r++)
         phases[r] = gsl_rng_uniform_int(rng, 40);
@@ -25,15 +25,15 @@ static void draw_healthy(struct random_job *job, gsl_rng *rng)
         const double length =
             background == BACKGROUND_LENGTHS ? gsl_ran_lognormal(rng, 0, 0.25) : 1;
         for (size_t r = 0; r < job->ranks; r++) {
-            const bool is_hit = gsl_ran_bernoulli(rng, has_spell[r] ? 0.9 : rate);
+            const bool is_hit = gsl_ran_bernoulli(rng, has_episode[r] ? 0.9 : rate);
             node_stalls = r % NODE_RANKS == 0 ? is_hit : node_stalls;
-            has_spell[r] = background == BACKGROUND_SPELLS && is_hit;
+            has_episode[r] = background == BACKGROUND_EPISODES && is_hit;
             const double added_s[BACKGROUNDS] = {
                 [BACKGROUND_PAUSES] = is_hit ? gsl_ran_exponential(rng, 1) : 0,
                 [BACKGROUND_COLLECTOR] = t % 40 == phases[r] ? 0.3 : 0,
                 [BACKGROUND_CHECKPOINTS] = t % 50 == 49 ? 5 : 0,
                 [BACKGROUND_NODE_STALLS] = node_stalls ? 1 : 0,
-                [BACKGROUND_SPELLS] = is_hit ? 0.25 : 0};
+                [BACKGROUND_EPISODES] = is_hit ? 0.25 : 0};
             job->healthy_s[t * job->ranks + r] =
                 MEDIAN_S * length * gsl_ran_lognormal(rng, 0, job->sigma) + added_s[background];
         }

@@ -15,7 +15,7 @@ enum background {
     BACKGROUND_CHECKPOINTS, /* of all ranks together */
     BACKGROUND_LENGTHS,     /* all ranks have the same random batch length */
     BACKGROUND_NODE_STALLS,
-    BACKGROUND_SPELLS, /* each rank is slow now and then, for ten steps on average */
+    BACKGROUND_EPISODES, /* each rank is slow now and then, for ten steps on average */
     BACKGROUNDS
 };
 

@@ -16,7 +16,7 @@
 #define STEPS 200
 #define TRUTH_STEPS 64000
 
-enum job { LOGNORMAL, PRODUCTION, PAUSES, SPELLS, JOBS };
+enum job { LOGNORMAL, PRODUCTION, PAUSES, EPISODES, JOBS };
 
 static int count_logs(void)
 {
@@ -45,7 +45,7 @@ static struct pcs_delay_table *draw_log(enum job job, uint32_t steps, int seed,
 
     for (size_t i = 0; i < (size_t)RANKS * steps; i++) {
         double time = gsl_ran_lognormal(rng, 0, job == LOGNORMAL ? 0.15 : 0.03);
-        is_slow = gsl_ran_bernoulli(rng, is_slow && job == SPELLS ? 0.9 : 0.01);
+        is_slow = gsl_ran_bernoulli(rng, is_slow && job == EPISODES ? 0.9 : 0.01);
         if (job == PRODUCTION)
             time = production->values[gsl_rng_uniform_int(rng, (size_t)production->ranks *
                                                                    production->steps)];
@@ -170,7 +170,7 @@ Test(gains, do_not_depend_on_numbering_start_or_unit)
 }
 
 /* No rank of these logs is slow for good. The manual admits false alarms in 2 to 3 % of the jobs
-   with slow spells. At 3 %, a count exceeds its mean by three standard deviations in under 1 % of
+   with slow episodes. At 3 %, a count exceeds its mean by three standard deviations in under 1 % of
    all sets of seeds. */
 Test(healthy_jobs, rarely_get_a_repair)
 {
@@ -179,7 +179,7 @@ Test(healthy_jobs, rarely_get_a_repair)
     const int logs = count_logs();
 
     for (enum job job = 0; job < JOBS; job++) {
-        const double expected = (job == SPELLS ? 0.03 : 0.002) * logs;
+        const double expected = (job == EPISODES ? 0.03 : 0.002) * logs;
         for (enum change change = 0; change < CHANGES; change++) {
             int alarms = 0;
             for (int seed = 1; seed <= logs; seed++) {

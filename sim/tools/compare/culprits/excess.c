@@ -27,7 +27,7 @@
 #define CHANCE_OF_FURTHER_TESTS 0.004
 #define SHORT_LOG_STEPS 32
 
-/* Blocks grow while the ordinary units are slow for longer than a block. A longer spell than the
+/* Blocks grow while the ordinary units are slow for longer than a block. A longer episode than the
  * longest block counts as a fault in any job. */
 #define CORRELATION_MAX 0.15
 #define GROWN_BLOCK_STEPS 32
@@ -176,7 +176,7 @@ static void choose_ordinary(const struct pcs_excess *table, const double *surplu
 }
 
 /* @return whether a unit that is slow in one block tends to be so in the next */
-static bool has_spells(const struct pcs_excess *table, const struct ordinary_units *ordinary)
+static bool has_episodes(const struct pcs_excess *table, const struct ordinary_units *ordinary)
 {
     const double n = (double)ordinary->n, blocks = (double)table->blocks;
     double products = 0, squares = 0, last_common_s = 0;
@@ -210,7 +210,7 @@ static void grow_blocks(struct pcs_excess *table, const double *surplus_s)
 
     choose_ordinary(table, surplus_s, &ordinary);
     while (table->block_steps < GROWN_BLOCK_STEPS && table->blocks / 2 >= GROWN_BLOCKS_MIN &&
-           has_spells(table, &ordinary))
+           has_episodes(table, &ordinary))
         double_blocks(table);
 }
 
@@ -246,7 +246,7 @@ static void run_test(const struct test *test, double *found_s)
     join_ranks(&units, test->ranks, test->size);
     find_surpluses(&units, surplus_s);
     grow_blocks(&units, surplus_s);
-    /* Spells that are longer than the grown blocks make the bound too low. */
+    /* Episodes that are longer than the grown blocks make the bound too low. */
     const bool has_grown = units.block_steps > test->ranks->block_steps;
     const double bound_s = find_bound_s(&units, has_grown ? CHANCE_OF_FURTHER_TESTS : test->chance);
     for (size_t u = 0; u < units_n; u++)

@@ -127,7 +127,7 @@ static int find_most_awaited(const struct pcs_answer *answer, double *share)
     return *share > 0 ? (int)leader : -1;
 }
 
-static void say_no_culprit(struct pcs_answer *answer)
+static void say_no_straggler(struct pcs_answer *answer)
 {
     const char *unit = pcs_answer_unit(answer);
     double share;
@@ -156,7 +156,7 @@ static void say_no_culprit(struct pcs_answer *answer)
 void pcs_answer_say_slowest(struct pcs_answer *answer, const struct pcs_slow_ranks *slow)
 {
     if (slow->n == 0) {
-        say_no_culprit(answer);
+        say_no_straggler(answer);
         return;
     }
     const bool is_steady = pcs_slow_ranks_count_steady(slow) == slow->n;

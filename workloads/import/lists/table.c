@@ -2,7 +2,6 @@
  * Makes a table of JSON lists. The lists of one rank form a group, whose main list of times gives
  * the number of steps. Every list of that length becomes a column.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
@@ -305,17 +304,14 @@ int pcs_lists_make_table(const struct pcs_lists *lists, struct pcs_import *impor
         return pcs_sheet_refuse_at(
             sheet, lists->items[lists->n - 1].line, 1,
             "the file is cut off in or after this list, expected whole JSON");
-    struct table t = {.lists = lists,
-                      .import = import,
-                      .sheet = sheet,
-                      .members = PCS_NEW(struct member, lists->n),
-                      .groups = PCS_NEW(struct group, lists->n)};
+    [[gnu::cleanup(pcs_free)]] struct member *members = PCS_NEW(struct member, lists->n);
+    [[gnu::cleanup(pcs_free)]] struct group *groups = PCS_NEW(struct group, lists->n);
+    struct table t = {
+        .lists = lists, .import = import, .sheet = sheet, .members = members, .groups = groups};
     sheet->separator = ',';
     sheet->has_header = true;
     sheet->header_line = 1;
     const int rc = fill(&t);
-    free(t.members);
-    free(t.groups);
     pcs_dictionary_fini(&t.names);
     pcs_dictionary_fini(&t.group_keys);
     pcs_dictionary_fini(&t.columns);

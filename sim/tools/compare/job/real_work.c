@@ -42,7 +42,7 @@ static const char *find_manifest(const struct pcs_import_result *read)
 static void read_as_report(const char *directory, struct pcs_own_table *table)
 {
     const struct pcs_measure_options options = {.warmup_rule = PCS_WARMUP_OF_RUN};
-    struct pcs_run *run = NULL;
+    [[gnu::cleanup(pcs_free)]] struct pcs_run *run = NULL;
     struct pcs_error error;
     int runs_n = 0;
 
@@ -61,7 +61,6 @@ static void read_as_report(const char *directory, struct pcs_own_table *table)
     }
     if (runs_n > 0)
         pcs_run_fini(run);
-    free(run);
 }
 
 static void take_imported(const struct pcs_import_result *read, int ranks,

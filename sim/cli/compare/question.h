@@ -4,7 +4,7 @@
 #ifndef PCS_CLI_COMPARE_QUESTION_H
 #define PCS_CLI_COMPARE_QUESTION_H
 
-#include "sim/cli/compare/platform_option.h"
+#include "platforms/benchmark/benchmark.h"
 #include "sim/cli/import_files.h"
 #include "sim/tools/compare/job/job.h"
 
@@ -15,6 +15,16 @@ struct pcs_compare_values {
     bool no_overlap, schedules;
     struct pcs_option_list measured;
     struct pcs_import_values import;
+};
+
+/** The value of --platform: a preset as people type it, a model, a mapping with the keys of
+ *  `platform`, a spec file, or benchmark output. */
+struct pcs_platform_option {
+    char *yaml; /**< the section `platform` of a scenario */
+    char *name; /**< for the reader */
+    bool is_benchmark;
+    struct pcs_benchmark benchmark;
+    struct pcs_benchmark_fit fit; /**< borrows the benchmark, so the option must not be moved */
 };
 
 /** A request, and what it borrows. */

@@ -21,11 +21,4 @@ int pcs_validate_print_latency_runs(const void *experiments, FILE *out);
  *  @return 0, or -1 with @p error */
 int pcs_validate_print_sparse(const struct pcs_experiment *e, FILE *out, struct pcs_error *error);
 
-/** Print each number after a comma; NAN is an empty cell. */
-void pcs_validate_print_numbers(const double *numbers, size_t n, FILE *out);
-
-/** @return a column of the published row for this run and figure, or NAN */
-double pcs_validate_published(const struct pcs_experiment *e, uint64_t run, const char *figure,
-                              enum pcs_published_column column);
-
 #endif

@@ -59,11 +59,6 @@ struct pcs_sum pcs_logs_subtract_collective(const struct pcs_logs *logs, const s
 /** Give a timer of unknown meaning the role of a collective if its values show that it is one. */
 void pcs_logs_recognize_waiting(struct pcs_logs *logs);
 
-/* ---- guess.c ---- */
-
-/** @return the own time that the values suggest. The metrics get the roles that lead to it. */
-struct pcs_sum pcs_logs_guess_own_time(struct pcs_logs *logs);
-
 /* ---- refusals.c: each names the metrics of @p subject, and returns -1 ---- */
 
 /** Refuse a log that has several readings, and offer the options that choose among them. */

@@ -4,7 +4,6 @@
  */
 #include "workloads/import/console/labels.h"
 
-#include <stdcountof.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -23,9 +22,8 @@ struct scan {
     const char *start, *first_word, *next;
     char words[PCS_PHRASE_SIZE];
     size_t length;
-    char subject[PCS_PHRASE_SIZE];         /* of a sentence whose time is still to come */
-    char unit[PCS_UNIT_SIZE];              /* of a heading such as "times (ms):" */
-    bool has_time_unit, has_time_fraction; /* in any value so far */
+    char subject[PCS_PHRASE_SIZE]; /* of a sentence whose time is still to come */
+    char unit[PCS_UNIT_SIZE];      /* of a heading such as "times (ms):" */
 };
 
 /* ---- labels ---- */
@@ -301,60 +299,11 @@ static void read_number(struct scan *s)
     const char *stated = takes_heading ? s->unit : unit;
     strncat(value->text, stated, sizeof value->text - strlen(value->text) - 1);
     if (label_of(s, phrase).is_time) {
-        s->has_time_unit |= *stated || label_of(s, phrase).has_unit;
-        s->has_time_fraction |= !is_whole;
+        s->line->has_time_unit |= *stated || label_of(s, phrase).has_unit;
+        s->line->has_time_fraction |= !is_whole;
     }
     if (!*stated && end == number)
         value->last_word = find_last_word(end);
-}
-
-/* In "compute 0.31s | data 32 samples", the last word is a unit, and the number is no time. In
- * "compute 0.31 data 0.02 done", nothing sets the number apart from the times. */
-static void keep_other_units(struct scan *s)
-{
-    for (int i = 0; i < s->line->n; i++) {
-        struct pcs_labelled_value *value = &s->line->values[i];
-        const struct pcs_console_label label = label_of(s, value->phrase);
-        const size_t length = strlen(value->text);
-        const bool is_whole = strspn(value->text, DIGITS) == length;
-        if (!value->last_word || !(s->has_time_unit || (is_whole && s->has_time_fraction)) ||
-            label.has_unit || label.is_chosen || pcs_log_names_time(label.name) ||
-            pcs_log_is_bare_pass(label.name))
-            continue;
-        const size_t word = (size_t)(pcs_end_of_word(value->last_word) - value->last_word);
-        if (length + word < sizeof value->text)
-            strncat(value->text, value->last_word, word);
-    }
-}
-
-/* In "[allreduce] step 3 took 14 ms", a word elsewhere says what the line's only time is. */
-static void name_lone_time(struct scan *s)
-{
-    static const char *const stems[] = {"reduce", "gather", "alltoall", "broadcast", "barrier",
-                                        "synced", "wait",   "forward",  "backward"};
-    struct pcs_labelled_value *lone = NULL;
-    char lower[PCS_LOG_NAME_SIZE] = "";
-    int times = 0;
-
-    for (struct pcs_labelled_value *v = s->line->values; v < s->line->values + s->line->n; v++) {
-        const char *unit = pcs_skip_blanks(v->text + strspn(v->text, DIGITS ".,e+-"));
-        times += label_of(s, v->phrase).is_time && (!*unit || pcs_is_time_unit(unit, strlen(unit)));
-        lone = label_of(s, v->phrase).role == PCS_LOG_WHOLE ? v : lone;
-    }
-    for (size_t i = 0; lone && times == 1 && i + 1 < sizeof lower && s->start[i]; i++)
-        lower[i] = (char)(s->start[i] | 0x20);
-    for (size_t i = 0; *lower && i < countof(stems); i++) {
-        const char *found = strstr(lower, stems[i]),
-                   *word = found ? s->start + (found - lower) : NULL;
-        while (word && word > s->start && pcs_is_letter(word[-1]))
-            word--;
-        if (word && (word == s->start || word[-1] != '=') && *pcs_end_of_word(word) != '=' &&
-            strcmp(label_of(s, lone->phrase).name, "time") == 0) {
-            clear_words(s);
-            add_word(s, word, (size_t)(pcs_end_of_word(word) - word));
-            lone->phrase = look_up(s, s->words, PCS_VALUE_TIME);
-        }
-    }
 }
 
 /* Texts are values only of keys, as in "host: dgx1", or after an equals sign. */
@@ -504,7 +453,6 @@ void pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabular
             s.next = end ? end : s.next + 1;
         }
     }
-    keep_other_units(&s);
-    name_lone_time(&s);
+    pcs_labelled_line_revise(line, vocabulary, text);
     add_task(&s, prefix.task);
 }

@@ -3,6 +3,7 @@
  *
  *   vocabulary.c  decides what the words before a value mean
  *   tokens.c      splits a line, and labels.c finds its values
+ *   context.c     revises these values by the rest of their line
  *   detect.c      tells console output from a table
  *   lines.c       collects the lines with times, and console.c makes a table of them
  */
@@ -74,10 +75,15 @@ struct pcs_labelled_line {
     bool is_validation; /**< the line is marked as in "[eval] step 3" */
     bool ends_in_value; /**< the last value may have been cut off with the line */
     int reversed;       /**< the offset of a time that comes before its label, or 0 */
+    bool has_time_unit, has_time_fraction; /**< in any of its times */
 };
 
 /** @param text  a clean line, without its end */
 void pcs_labelled_line_read(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
                             const char *text);
+
+/** The last step of reading a line, once all values of its @p text are known. */
+void pcs_labelled_line_revise(struct pcs_labelled_line *line, struct pcs_vocabulary *vocabulary,
+                              const char *text);
 
 #endif

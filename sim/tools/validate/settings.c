@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 #include "sim/scenario/keys/key.h"
 
 static bool has_value(const struct pcs_sweep *sweep, int key, const char *value)
@@ -97,8 +98,7 @@ int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs
         return -1;
     for (struct pcs_published_row *row = e->rows; row < e->rows + e->rows_n; row++) {
         char **name = &row->texts[PCS_PUBLISHED_CASE];
-        const bool is_delay =
-            strncmp(setting, "workload.delay.value=", strlen("workload.delay.value=")) == 0;
+        const bool is_delay = pcs_starts_with(setting, "workload.delay.value=");
         unpublish(row);
         if (!value && !is_delay)
             continue;

@@ -160,7 +160,7 @@ static void find_totals(struct accounts *a)
 static void subtract_overlap(struct accounts *a, int call, int overlap)
 {
     struct pcs_log_metric *metric = &a->logs->metrics[call];
-    const size_t cells = (size_t)a->logs->import->ranks.n * (size_t)a->logs->import->steps.n;
+    const size_t cells = pcs_import_cells(a->logs->import);
 
     if ((a->logs->own.plus | a->logs->own.minus) & (pcs_bit(call) | pcs_bit(overlap)))
         return;

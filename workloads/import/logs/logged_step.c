@@ -8,8 +8,7 @@
 /* A rank whose timers add up to less than another's spent the rest in a phase without a timer. */
 static void add_untimed(struct pcs_logs *logs, struct pcs_sum step)
 {
-    const size_t steps = (size_t)logs->import->steps.n,
-                 cells = steps * (size_t)logs->import->ranks.n;
+    const size_t steps = (size_t)logs->import->steps.n, cells = pcs_import_cells(logs->import);
     double *seconds = logs->metrics[pcs_next_metric(logs->own.plus, -1)].seconds;
 
     for (size_t first = 0; first < steps; first++) {

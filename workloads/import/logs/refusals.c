@@ -117,7 +117,7 @@ static struct pcs_sum guess_own_time(struct pcs_logs *logs)
 static bool is_possible(const struct pcs_logs *logs, const struct pcs_kinds *k, struct pcs_sum own,
                         bool adds_untimed)
 {
-    const size_t cells = (size_t)logs->import->ranks.n * (size_t)logs->import->steps.n;
+    const size_t cells = pcs_import_cells(logs->import);
 
     if (!own.plus || pcs_logs_find_fault(logs, k, own) ||
         (k->blocked && pcs_sum_follows(logs, own, pcs_sum_of(k->blocked))))

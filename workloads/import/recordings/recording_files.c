@@ -8,6 +8,7 @@
 
 #include "sim/base/system/path.h"
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 #include "workloads/import/internal.h"
 
 /* A recording is searched for this many levels below a directory, as in hosts/h0/times. */
@@ -17,7 +18,7 @@ int pcs_recording_rank_of(const char *path)
 {
     const char *slash = strrchr(path, '/'), *name = slash ? slash + 1 : path;
 
-    if (strncmp(name, "rank-", strlen("rank-")) != 0)
+    if (!pcs_starts_with(name, "rank-"))
         return -1;
     const char *number = name + strlen("rank-");
     const size_t digits = strspn(number, "0123456789");
@@ -63,8 +64,7 @@ static int enter(void *context, const char *directory, const char *name)
     const struct search *search = context;
     const struct pcs_file_path path = join(directory, name);
 
-    if (*name != '.' && strncmp(name, "earlier-", strlen("earlier-")) != 0 &&
-        pcs_path_is_directory(path.text))
+    if (*name != '.' && !pcs_starts_with(name, "earlier-") && pcs_path_is_directory(path.text))
         search_directory(search->files, path.text, search->depth - 1);
     return 0;
 }
@@ -102,7 +102,7 @@ static bool is_part(const char *path, int operands_n)
 
     return pcs_recording_rank_of(name) >= 0 || strcmp(name, PCS_RECORDING_MANIFEST) == 0 ||
            strcmp(name, PCS_RECORDING_BUCKETS) == 0 || strcmp(name, PCS_RECORDING_REFUSAL) == 0 ||
-           (operands_n > 1 && strncmp(name, "compare.", strlen("compare.")) == 0);
+           (operands_n > 1 && pcs_starts_with(name, "compare."));
 }
 
 bool pcs_recording_files_find(int operands_n, char *const *operands,

@@ -80,7 +80,7 @@ static void split_copies(const struct pcs_sequence *sequence, double shares[PCS_
 {
     const size_t ranks = (size_t)sequence->log->job_ranks;
     const uint32_t steps = (uint32_t)MIN(sequence->steps, howmany(COPIED_TIMES, ranks));
-    double *by_step = PCS_NEW(double, steps *ranks);
+    double *by_step = PCS_NEW(double, (size_t)steps *ranks);
 
     for (uint64_t i = 0; i < steps; i++)
         pcs_sequence_times(sequence, (uint32_t)(i * sequence->steps / steps), &by_step[i * ranks],

@@ -4,11 +4,10 @@
  * run, so a comparison simulates that length instead of choosing its own.
  */
 #include <inttypes.h>
-#include <string.h>
 #include <sys/param.h>
 
+#include "sim/base/text/compare.h"
 #include "sim/kinds/rules/spelling.h"
-#include "sim/scenario/keys/delay_selection.h"
 #include "sim/tools/compare/job/job.h"
 
 /* Compute times that a comparison draws for one seed, and holds in memory. */
@@ -44,7 +43,7 @@ static int read_own_steps(const struct pcs_compare_job *job, uint64_t *steps,
     [[gnu::cleanup(pcs_scenario_fini)]] struct pcs_scenario scenario = {};
 
     for (int i = 0; i < job->settings.items_n; i++) {
-        if (strncmp(job->settings.items[i], "steps=", strlen("steps=")) != 0)
+        if (!pcs_starts_with(job->settings.items[i], "steps="))
             pcs_words_add(&own.settings, "%s", job->settings.items[i]);
     }
     const int rc = pcs_compare_load(&own, &scenario, error);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/results/run_scenario.h"
 #include "analysis/results/run_servers.h"
 
 /* So many links are shown whatever their class. */
@@ -169,6 +170,8 @@ static int read_scenario(struct reading *r)
 int pcs_congestion_add(struct pcs_congestion *congestion, const struct pcs_run *run,
                        const struct pcs_measure_options *options, struct pcs_error *error)
 {
+    if (pcs_run_knowledge(run) == PCS_KNOWS_ALL && !pcs_run_values(run)->has_messages)
+        return 0;
     const struct pcs_file_path folder = find_folder(run);
     struct reading r = {
         .congestion = congestion, .run = run, .folder = folder.text, .error = error};

@@ -43,7 +43,8 @@ static bool is_filled(const char *cell)
     return cell && *cell && strcmp(cell, "~") != 0;
 }
 
-/* What was stored comes first, because it is what a cell such as a preset stands for. */
+/* What was stored comes first, because it is what a cell such as a preset stands for. One
+   member of a mapping, such as the mean of a delay, cannot be read without the others. */
 void pcs_run_read_cells(struct pcs_run *run)
 {
     [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
@@ -59,7 +60,8 @@ void pcs_run_read_cells(struct pcs_run *run)
                                 : pcs_node_create(&document, PCS_NODE_MAPPING, place, "", 0);
     for (int i = 0; i < run->cells.items_n; i++) {
         const struct pcs_yaml_key *cell = &run->cells.items[i];
-        if (!is_filled(cell->text) || pcs_node_at(root, cell->path))
+        const bool is_member = strchr(cell->path, '.') != strrchr(cell->path, '.');
+        if (is_member || !is_filled(cell->text) || pcs_node_at(root, cell->path))
             continue;
         const struct pcs_node *value = strchr("{[", *cell->text)
                                            ? pcs_inspect_parse(&document, cell->text)

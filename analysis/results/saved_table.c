@@ -15,11 +15,14 @@
 /* A summary has its own columns for the keys that describe every run. */
 static bool is_in_scenario(const char *column)
 {
-    struct pcs_phrase top = {""};
+    const size_t length = strcspn(column, ".");
 
-    pcs_phrase_add(&top, "%.*s", (int)strcspn(column, "."), column);
-    return pcs_key_is_section(top.text) || strcmp(top.text, "format") == 0 ||
-           (pcs_key_find(top.text) && pcs_summary_column_number(top.text) < 0);
+    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
+        if (*key->path == *column && strncmp(key->path, column, length) == 0 &&
+            (!key->path[length] || key->path[length] == '.'))
+            return key->path[length] || pcs_summary_column_number(key->path) < 0;
+    }
+    return strcmp(column, "format") == 0;
 }
 
 bool pcs_saved_table_is_key(const char *column)

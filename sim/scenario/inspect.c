@@ -1,5 +1,6 @@
 #include "sim/scenario/inspect.h"
 
+#include <stdcountof.h>
 #include <string.h>
 
 #include "sim/migrate/former_defaults.h"
@@ -44,22 +45,44 @@ bool pcs_inspect_whole(struct pcs_document *document, struct pcs_node *root,
     return pcs_scenario_load_values(document, root, context, scenario, &ignored) == 0;
 }
 
+static void read_if_valid(const struct pcs_key *key, const struct pcs_node *node,
+                          struct pcs_scenario *scenario)
+{
+    struct pcs_error ignored;
+
+    if (pcs_key_read(key, node, scenario, &ignored) == 0)
+        scenario->origins[key - pcs_keys()] = PCS_ORIGIN_WRITTEN_OUT;
+    else if (key->type->integer || key->type->number)
+        memset((char *)scenario + key->offset, 0, key->size);
+}
+
+/* A preset of the costs sets all of them, so it must not follow one. */
+static void read_section(const struct pcs_node *mapping, const char *section,
+                         struct pcs_scenario *scenario)
+{
+    for (const struct pcs_node *node = mapping->children; node && node->key; node = node->next) {
+        const struct pcs_key *key = pcs_key_find_in(section, node->key->text);
+        if (key && (key->type != &pcs_key_preset || node == mapping->children))
+            read_if_valid(key, node, scenario);
+        else if (!key && !*section)
+            read_section(node, node->key->text, scenario);
+    }
+}
+
 struct pcs_scenario pcs_inspect_part(struct pcs_document *document, struct pcs_node *root)
 {
+    static const char *const of_kinds[] = {"collective.next_step", "collective.average",
+                                           "collective.late"};
     struct pcs_scenario scenario = {.collective.kind = PCS_KIND_QUORUM};
     unsigned former = PCS_FORMER_QUORUM;
     struct pcs_error ignored;
     char word[PCS_KIND_SETTING_SIZE];
 
     (void)pcs_migrate_keys(document, root, &former, &ignored);
-    for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-        const struct pcs_node *node = pcs_node_at(root, key->path);
-        if (node && pcs_key_read(key, node, &scenario, &ignored) == 0)
-            scenario.origins[key - pcs_keys()] = PCS_ORIGIN_WRITTEN_OUT;
-        else if (node && (key->type->integer || key->type->number))
-            memset((char *)&scenario + key->offset, 0, key->size);
-        else if (key->type == &pcs_key_choice &&
-                 pcs_key_of_kind(key, scenario.collective.kind, word))
+    read_section(root, "", &scenario);
+    for (size_t i = 0; i < countof(of_kinds); i++) {
+        const struct pcs_key *key = pcs_key_find(of_kinds[i]);
+        if (!pcs_node_at(root, key->path) && pcs_key_of_kind(key, scenario.collective.kind, word))
             pcs_key_set_integer(key, (uint64_t)pcs_name_find(key->names, word)->value, &scenario);
     }
     return scenario;

@@ -24,8 +24,9 @@ struct pcs_node *pcs_inspect_parse(struct pcs_document *document, const char *te
 bool pcs_inspect_whole(struct pcs_document *document, struct pcs_node *root,
                        struct pcs_scenario *scenario);
 
-/** Read those keys of a part of a scenario that are valid. The others stay zero, but for the words
- *  that the kind sets. An unknown kind is taken for a quorum, which accepts the most keys. */
+/** Read those keys of a part of a scenario that are valid. The others stay zero, but for what the
+ * kind does with late ranks and what it averages. An unknown kind is taken for a quorum, which
+ * accepts the most keys. */
 struct pcs_scenario pcs_inspect_part(struct pcs_document *document, struct pcs_node *root);
 
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/growing_string.h"
 
 void pcs_yaml_keys_add(struct pcs_yaml_keys *keys, const char *path, const char *text)
 {
@@ -40,20 +41,26 @@ void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path)
 /** Add all scalars below a node. */
 static void flatten(const struct pcs_node *node, const char *path, struct pcs_yaml_keys *keys)
 {
+    struct pcs_string below = {};
     int i = 0;
 
     if (node->kind == PCS_NODE_SCALAR) {
         pcs_yaml_keys_add(keys, path, node->text);
         keys->items[keys->items_n - 1].line = node->place.line;
         keys->items[keys->items_n - 1].column = node->place.column;
+        return;
     }
+    pcs_string_add(&below, "%s%s", path, *path && node->kind == PCS_NODE_MAPPING ? "." : "");
+    const size_t length = below.length;
     for (const struct pcs_node *child = node->children; child; child = child->next) {
-        char *below = child->key
-                          ? pcs_text_format("%s%s%s", path, *path ? "." : "", child->key->text)
-                          : pcs_text_format("%s[%d]", path, i++);
-        flatten(child, below, keys);
-        free(below);
+        below.length = length;
+        if (child->key)
+            pcs_string_add_bytes(&below, child->key->text, strlen(child->key->text));
+        else
+            pcs_string_add(&below, "[%d]", i++);
+        flatten(child, pcs_string_text(&below), keys);
     }
+    pcs_string_fini(&below);
 }
 
 int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs_yaml_keys *keys,

@@ -50,9 +50,8 @@ static int split(struct pcs_csv_reader *reader)
         reader->separator = find_separator(lines->text);
     for (size_t start = 0;;) {
         /* Only a line with a quote can end a field that an earlier line has left open. */
-        if ((start == 0 || strchr(lines->text + start, '"')) &&
-            !pcs_fields_split(split, lines->text, reader->separator))
-            return pcs_error_memory(reader->error, reader->name);
+        if (start == 0 || strchr(lines->text + start, '"'))
+            pcs_fields_split(split, lines->text, reader->separator);
         if (!split->open_quote)
             break;
         if (!reader->is_resaved || reader->lacks_line_end)

@@ -8,6 +8,7 @@
 
 #include "sim/base/csv/cell.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 
 #define NO_BREAK_SPACE "\xc2\xa0"
 #define LINE_BYTES_MAX ((size_t)64 << 20)
@@ -26,10 +27,7 @@ static int grow(struct pcs_line_reader *reader)
 
     if (room > LINE_BYTES_MAX)
         return refuse(reader, 1, "line too long, expected at most 64 MiB");
-    char *text = realloc(reader->text, room);
-    if (!text)
-        return pcs_error_memory(reader->error, reader->name);
-    reader->text = text;
+    reader->text = pcs_or_exit(realloc(reader->text, room));
     reader->room = room;
     return 0;
 }
@@ -80,8 +78,7 @@ int pcs_line_reader_next(struct pcs_line_reader *reader, char joint)
         return 1;
     }
     if (c == EOF && ferror(reader->in))
-        return errno == ENOMEM ? pcs_error_memory(reader->error, reader->name)
-                               : refuse(reader, 1, pcs_text_describe_error(errno));
+        return refuse(reader, 1, pcs_text_describe_error(errno));
     if (c != '\n' && c != EOF)
         return refuse(reader, 1 + pcs_count_characters(reader->text, reader->text + n),
                       "control character, expected a text file");
@@ -161,26 +158,22 @@ int pcs_count_characters(const char *from, const char *to)
     return n;
 }
 
-static bool reserve(struct pcs_fields *fields, size_t size)
+static void reserve(struct pcs_fields *fields, size_t size)
 {
     if (size > fields->buffer_room) {
         free(fields->buffer);
-        fields->buffer = malloc(2 * size);
-        fields->buffer_room = fields->buffer ? 2 * size : 0;
+        fields->buffer_room = 2 * size;
+        fields->buffer = pcs_or_exit(malloc(fields->buffer_room));
     }
-    return fields->buffer;
 }
 
-static bool add_room(struct pcs_fields *fields)
+static void add_room(struct pcs_fields *fields)
 {
     const size_t room = 2 * (size_t)fields->room + 16;
-    char **texts = reallocarray(fields->texts, room, sizeof *texts);
-    int *offsets = reallocarray(fields->offsets, room, sizeof *offsets);
 
-    fields->texts = texts ? texts : fields->texts;
-    fields->offsets = offsets ? offsets : fields->offsets;
-    fields->room = texts && offsets ? (int)room : fields->room;
-    return texts && offsets;
+    fields->texts = pcs_or_exit(reallocarray(fields->texts, room, sizeof *fields->texts));
+    fields->offsets = pcs_or_exit(reallocarray(fields->offsets, room, sizeof *fields->offsets));
+    fields->room = (int)room;
 }
 
 /* The fast path for lines of ASCII without quotes and blanks. @return whether the line is one */
@@ -206,16 +199,15 @@ static bool split_plain(struct pcs_fields *fields, const char *line, size_t leng
     return false;
 }
 
-bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separator)
+void pcs_fields_split(struct pcs_fields *fields, const char *line, char separator)
 {
     const size_t length = strlen(line);
 
-    if (!reserve(fields, length + 2))
-        return false;
+    reserve(fields, length + 2);
     fields->open_quote = 0;
     fields->has_quotes = false;
     if (separator != ' ' && *line != '|' && split_plain(fields, line, length, separator))
-        return true;
+        return;
     const char *next = skip_blanks(line, separator, fields->is_exact);
     next += separator == '|' && *next == '|'; /* the left border of a Markdown table */
     char *to = fields->buffer;
@@ -223,8 +215,8 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
     fields->end = 1;
     while (fields->n <= PCS_FIELDS_MAX) {
         next = skip_blanks(next, separator, fields->is_exact);
-        if (fields->n == fields->room && !add_room(fields))
-            return false;
+        if (fields->n == fields->room)
+            add_room(fields);
         const int offset = fields->offsets[fields->n] =
             fields->end + pcs_count_characters(line, next);
         const char *text = fields->texts[fields->n++] = to;
@@ -240,7 +232,6 @@ bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separato
             break;
         next = line + 1;
     }
-    return true;
 }
 
 void pcs_fields_fini(struct pcs_fields *fields)

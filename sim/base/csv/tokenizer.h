@@ -46,8 +46,8 @@ struct pcs_fields {
     int room; /**< for fields */
 };
 
-/** Split a line; the separator ' ' stands for any run of blanks. @return whether there is memory */
-bool pcs_fields_split(struct pcs_fields *fields, const char *line, char separator);
+/** Split a line; the separator ' ' stands for any run of blanks. */
+void pcs_fields_split(struct pcs_fields *fields, const char *line, char separator);
 void pcs_fields_fini(struct pcs_fields *fields);
 
 /** @return the characters of UTF-8 between two places */

@@ -26,13 +26,13 @@ char *pcs_stream_load(FILE *file, size_t bytes_max, size_t *length)
     *length = 0;
     while (is_good && *length == room && *length <= bytes_max) {
         room = room ? 2 * room : ROOM_FIRST;
-        char *grown = realloc(text, room + 1);
-        text = grown ? grown : text;
-        if (grown)
-            *length += fread(grown + *length, 1, room - *length, file);
-        is_good = grown && !ferror(file);
+        text = pcs_or_exit(realloc(text, room + 1));
+        *length += fread(text + *length, 1, room - *length, file);
+        is_good = !ferror(file);
     }
     const int reason = is_good ? EFBIG : errno;
+    if (reason == ENOMEM)
+        pcs_exit_without_memory();
     if (file)
         fclose(file);
     if (is_good && *length <= bytes_max) {
@@ -80,9 +80,7 @@ int pcs_file_read(const struct pcs_source *source, size_t bytes_max, char **text
 
 int pcs_file_refuse(const struct pcs_source *source, size_t bytes_max, struct pcs_error *error)
 {
-    if (errno == ENOMEM)
-        pcs_error_memory(error, source->name);
-    else if (errno == EFBIG)
+    if (errno == EFBIG)
         pcs_error_in(error, source, "too large; expected a file of at most %zu bytes", bytes_max);
     else
         pcs_error_in(error, source, "cannot read: %s; expected a readable file", strerror(errno));

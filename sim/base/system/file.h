@@ -10,7 +10,7 @@
 #include "sim/base/text/error.h"
 
 /** Read all of a file of at most @p bytes_max bytes, even if it is being replaced. Blocks.
- *  @return its @p length bytes and a zero, to free(); or NULL with errno */
+ *  @return its @p length bytes and a zero, to free(); or NULL with errno, which is not ENOMEM */
 char *pcs_file_load(const char *path, size_t bytes_max, size_t *length);
 
 /** The same from a stream, which is closed. If it is NULL, errno is kept. */

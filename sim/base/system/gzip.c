@@ -143,6 +143,8 @@ ssize_t pcs_gzip_read(struct pcs_gzip *file, char *bytes, size_t size)
     const ssize_t n = (char *)z->next_out - bytes;
     if (!file->failure || (file->is_cut_off && n > 0))
         return n;
+    if (file->failure == ENOMEM)
+        pcs_exit_without_memory();
     errno = file->failure;
     return -1;
 }

@@ -52,6 +52,8 @@ static ssize_t read_start(struct stream *stream, char *text, size_t size)
     if (n < 2 || (memcmp(text, "\xff\xfe", 2) != 0 && memcmp(text, "\xfe\xff", 2) != 0))
         return n;
     stream->converter = iconv_open("UTF-8", "UTF-16");
+    if ((intptr_t)stream->converter == -1 && errno == ENOMEM)
+        pcs_exit_without_memory();
     if ((intptr_t)stream->converter == -1)
         return -1;
     stream->is_utf16 = true;

@@ -64,8 +64,9 @@ int pcs_sheet_find_columns(struct pcs_sheet *sheet, const char *const *names, in
     const bool by_position = !sheet->has_header || (sheet->header_is_comment && found < required_n);
     struct pcs_missing_columns missing = {};
 
-    if (found < 0 || pcs_sheet_resolve_marks(sheet, 1, 0) < 0)
+    if (found < 0)
         return -1;
+    pcs_sheet_resolve_marks(sheet, 1, 0);
     for (int i = 0; i < names_n; i++) {
         if (by_position)
             positions[i] = i < sheet->columns_n ? i : -1;

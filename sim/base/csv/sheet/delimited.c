@@ -25,11 +25,6 @@ struct reading {
     struct pcs_sheet_layout layout;
 };
 
-static int refuse_memory(const struct reading *r)
-{
-    return pcs_error_memory(r->sheet->error, r->sheet->file);
-}
-
 static bool ends_inside_quotes(const char *line)
 {
     bool is_inside = false;
@@ -95,8 +90,7 @@ static int read_sample(struct reading *r)
 
 static int split(struct reading *r, const struct pcs_line *line, char separator)
 {
-    if (!pcs_fields_split(&r->fields, line->text, separator))
-        return refuse_memory(r);
+    pcs_fields_split(&r->fields, line->text, separator);
     if (r->fields.open_quote)
         return pcs_sheet_refuse_at(r->sheet, line->number, r->fields.open_quote,
                                    "quotes that do not end in this line, expected a second quote");
@@ -215,8 +209,7 @@ static int read_rows(struct reading *r)
 
     if (rc < 0)
         return -1;
-    if (!pcs_sheet_find_layout(r->sample, r->sample_n, &r->layout))
-        return refuse_memory(r);
+    r->layout = pcs_sheet_find_layout(r->sample, r->sample_n);
     keep_preamble(r);
     if (add_columns(r) < 0)
         return -1;

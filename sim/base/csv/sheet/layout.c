@@ -182,7 +182,7 @@ static struct pcs_sheet_layout find_header(const struct trial *trial, char separ
     return layout;
 }
 
-/* @return the score, or -1 when there is no memory */
+/* @return the score */
 static double try_separator(struct trial *trial, char separator, struct pcs_sheet_layout *layout)
 {
     double score = 0;
@@ -190,8 +190,7 @@ static double try_separator(struct trial *trial, char separator, struct pcs_shee
     for (int i = 0; i < trial->n; i++) {
         if (trial->lines[i].is_comment)
             continue;
-        if (!pcs_fields_split(&trial->fields, trial->lines[i].text, separator))
-            return -1;
+        pcs_fields_split(&trial->fields, trial->lines[i].text, separator);
         trial->shapes[i] = find_shape(&trial->fields);
     }
     find_typical_row(trial);
@@ -210,25 +209,22 @@ static double try_separator(struct trial *trial, char separator, struct pcs_shee
 }
 
 /* The last comment above the rows is a header if it has a name for each column. */
-static bool find_commented_header(struct trial *trial, struct pcs_sheet_layout *layout)
+static void find_commented_header(struct trial *trial, struct pcs_sheet_layout *layout)
 {
     const char separators[] = {layout->separator, ',', ' '};
     const int i = layout->first_row - 1;
 
     if (layout->header >= 0 || i < 0 || i + 1 >= trial->n || !trial->lines[i].is_comment)
-        return true;
-    if (!pcs_fields_split(&trial->fields, trial->lines[i + 1].text, layout->separator))
-        return false;
+        return;
+    pcs_fields_split(&trial->fields, trial->lines[i + 1].text, layout->separator);
     const int width = trial->fields.filled;
     for (size_t s = 0; s < sizeof separators && layout->header < 0; s++) {
-        if (!pcs_fields_split(&trial->fields, trial->lines[i].text, separators[s]))
-            return false;
+        pcs_fields_split(&trial->fields, trial->lines[i].text, separators[s]);
         if (trial->fields.filled == width && !trial->fields.open_quote) {
             layout->header = i;
             layout->header_separator = separators[s];
         }
     }
-    return true;
 }
 
 static bool occurs(const struct pcs_line *lines, int n, char separator)
@@ -240,26 +236,25 @@ static bool occurs(const struct pcs_line *lines, int n, char separator)
     return separator == PCS_NO_SEPARATOR;
 }
 
-bool pcs_sheet_find_layout(const struct pcs_line *lines, int n, struct pcs_sheet_layout *layout)
+struct pcs_sheet_layout pcs_sheet_find_layout(const struct pcs_line *lines, int n)
 {
     static const char separators[] = {'\t', ';', '|', ',', PCS_NO_SEPARATOR, ' ', ':', '~', '^'};
     struct trial trial = {.lines = lines, .n = n, .shapes = PCS_NEW(struct shape, n + 1)};
-    bool has_memory = true;
+    struct pcs_sheet_layout layout = {};
     double best = -1;
 
-    for (size_t i = 0; i < sizeof separators && has_memory; i++) {
+    for (size_t i = 0; i < sizeof separators; i++) {
         struct pcs_sheet_layout candidate;
         if (!occurs(lines, n, separators[i]))
             continue;
         const double score = try_separator(&trial, separators[i], &candidate);
-        has_memory = score >= 0;
-        if (has_memory && score > best + (best >= 1 ? 0.05 * best : 0)) {
+        if (score > best + (best >= 1 ? 0.05 * best : 0)) {
             best = score;
-            *layout = candidate;
+            layout = candidate;
         }
     }
-    has_memory = has_memory && find_commented_header(&trial, layout);
+    find_commented_header(&trial, &layout);
     free(trial.shapes);
     pcs_fields_fini(&trial.fields);
-    return has_memory;
+    return layout;
 }

@@ -23,7 +23,7 @@ struct pcs_sheet_layout {
     int header, units, first_row;
 };
 
-/** Find the separator and the header in the first lines. @return whether there is memory */
-bool pcs_sheet_find_layout(const struct pcs_line *lines, int n, struct pcs_sheet_layout *layout);
+/** Find the separator and the header in the first lines. */
+struct pcs_sheet_layout pcs_sheet_find_layout(const struct pcs_line *lines, int n);
 
 #endif

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 #include "sim/base/csv/sheet/sheet.h"
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* The two readings differ by a factor of 1,000. One is taken if it is this close to the others. */
 #define NEAR_FACTOR 20
@@ -58,12 +58,11 @@ struct pooled {
     struct pcs_mark_evidence *by_name, all;
 };
 
-/* Digits are ignored in names, so that rank_0 and rank_1 share their evidence.
- * @return NULL when there is no memory */
+/* Digits are ignored in names, so that rank_0 and rank_1 share their evidence. */
 static struct pcs_mark_evidence *evidence_of(struct pooled *pooled, const struct pcs_sheet *sheet,
                                              int column)
 {
-    const int known = pooled->names.n;
+    int known = pooled->names.n;
     char key[128] = "";
     size_t n = 0;
 
@@ -71,34 +70,24 @@ static struct pcs_mark_evidence *evidence_of(struct pooled *pooled, const struct
         if (!sheet->has_header || *c < '0' || *c > '9')
             key[n++] = *c;
     }
-    const int i = pcs_dictionary_try_add(&pooled->names, key, n);
-    if (i < 0 || (i == known && PCS_GROW(pooled->by_name, known) < 0))
-        return NULL;
-    if (i == known)
-        pooled->by_name[i] = (struct pcs_mark_evidence){};
-    return &pooled->by_name[i];
+    const int i = pcs_dictionary_add(&pooled->names, key, n);
+    return i == known ? PCS_PUSH(pooled->by_name, known) : &pooled->by_name[i];
 }
 
-static bool gather(struct pooled *pooled, const struct pcs_sheet *sheet)
+static void gather(struct pooled *pooled, const struct pcs_sheet *sheet)
 {
     for (int i = 0; i < sheet->columns_n; i++) {
-        struct pcs_mark_evidence *evidence = evidence_of(pooled, sheet, i);
-        if (!evidence)
-            return false;
-        pool(evidence, &sheet->columns[i].evidence);
+        pool(evidence_of(pooled, sheet, i), &sheet->columns[i].evidence);
         pool(&pooled->all, &sheet->columns[i].evidence);
     }
-    return true;
 }
 
-static bool resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal)
+static void resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal)
 {
     for (int i = 0; i < sheet->columns_n; i++) {
         struct pcs_sheet_column *column = &sheet->columns[i];
         const struct pcs_mark_evidence *evidence = evidence_of(pooled, sheet, i);
         bool has_decimals = false;
-        if (!evidence)
-            return false;
         for (int mark = 0; mark < PCS_MARKS; mark++) {
             if (decimal)
                 column->readings[mark] =
@@ -113,19 +102,17 @@ static bool resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal
             evidence->open_n[PCS_MARK_POINT] + evidence->open_n[PCS_MARK_COMMA] > 0)
             column->fractions = 0;
     }
-    return true;
 }
 
 int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
 {
     struct pooled pooled = {};
-    bool has_memory = true;
 
-    for (int i = 0; i < n && has_memory; i++)
-        has_memory = gather(&pooled, &sheets[i]);
-    for (int i = 0; i < n && has_memory; i++)
-        has_memory = resolve(&pooled, &sheets[i], decimal);
+    for (int i = 0; i < n; i++)
+        gather(&pooled, &sheets[i]);
+    for (int i = 0; i < n; i++)
+        resolve(&pooled, &sheets[i], decimal);
     pcs_dictionary_fini(&pooled.names);
     free(pooled.by_name);
-    return has_memory ? 0 : pcs_error_memory(sheets->error, NULL);
+    return 0;
 }

@@ -11,7 +11,6 @@
 
 #include "sim/base/csv/cell.h"
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 
 enum kind { TEXT, LONG_NUMBER, WITH_POINT, WITH_COMMA };
 
@@ -23,11 +22,6 @@ enum kind { TEXT, LONG_NUMBER, WITH_POINT, WITH_COMMA };
 /* These bound the memory for columns of dates or messages, and for the positions in errors. */
 #define DISTINCT_TEXTS_MAX (1 << 19)
 #define OFFSETS_MAX 1024
-
-static int refuse_memory(const struct pcs_sheet *sheet)
-{
-    return pcs_error_memory(sheet->error, sheet->file);
-}
 
 void pcs_sheet_column_fini(struct pcs_sheet_column *column)
 {
@@ -63,10 +57,8 @@ int pcs_sheet_add_column(struct pcs_sheet *sheet, const char *name)
     if (sheet->columns_n == PCS_SHEET_COLUMNS_MAX)
         return pcs_sheet_refuse_header(sheet, "too many columns, expected at most %d",
                                        PCS_SHEET_COLUMNS_MAX);
-    if (PCS_GROW(sheet->columns, sheet->columns_n) < 0)
-        return refuse_memory(sheet);
-    sheet->columns[sheet->columns_n] = (struct pcs_sheet_column){.name = pcs_text_copy(name)};
-    return sheet->columns_n++;
+    PCS_PUSH(sheet->columns, sheet->columns_n)->name = pcs_text_copy(name);
+    return sheet->columns_n - 1;
 }
 
 int pcs_sheet_add_row(struct pcs_sheet *sheet, int line)
@@ -79,11 +71,8 @@ int pcs_sheet_add_row(struct pcs_sheet *sheet, int line)
     if (sheet->rows_max > 0 && sheet->rows == sheet->rows_max)
         return pcs_sheet_refuse_at(sheet, line, 1, "too many rows, expected at most %zu",
                                    sheet->rows_max);
-    if (!last || (size_t)(line - last->line) != sheet->rows - last->row) {
-        if (PCS_GROW(sheet->lines, sheet->lines_n) < 0)
-            return refuse_memory(sheet);
-        sheet->lines[sheet->lines_n++] = (struct pcs_sheet_line){sheet->rows, line};
-    }
+    if (!last || (size_t)(line - last->line) != sheet->rows - last->row)
+        *PCS_PUSH(sheet->lines, sheet->lines_n) = (struct pcs_sheet_line){sheet->rows, line};
     sheet->rows++;
     return 0;
 }
@@ -104,7 +93,6 @@ static void add_evidence(struct pcs_mark_evidence *evidence, const struct pcs_ce
     evidence->is_thousands[PCS_MARK_COMMA] |= number->thousands_mark == ',';
 }
 
-/* The two encoders return 0 when there is no memory. */
 static uint32_t encode_number(struct pcs_sheet *sheet, struct pcs_sheet_column *column,
                               struct pcs_cell_number *number)
 {
@@ -125,11 +113,9 @@ static uint32_t encode_number(struct pcs_sheet *sheet, struct pcs_sheet_column *
     if (number->is_plain && number->digits <= DIGITS_MASK)
         return (uint32_t)(number->decimal_mark == ',' ? WITH_COMMA : WITH_POINT) << KIND_SHIFT |
                (uint32_t)number->decimals << DECIMALS_SHIFT | (uint32_t)number->digits;
-    if (PCS_GROW(sheet->long_numbers, sheet->long_numbers_n) < 0)
-        return 0;
-    sheet->long_numbers[sheet->long_numbers_n] = number->value;
+    *PCS_PUSH(sheet->long_numbers, sheet->long_numbers_n) = number->value;
     column->negatives += number->value < 0;
-    return (uint32_t)LONG_NUMBER << KIND_SHIFT | (uint32_t)sheet->long_numbers_n++;
+    return (uint32_t)LONG_NUMBER << KIND_SHIFT | (uint32_t)(sheet->long_numbers_n - 1);
 }
 
 static uint32_t encode_text(struct pcs_sheet *sheet, struct pcs_sheet_column *column,
@@ -140,22 +126,17 @@ static uint32_t encode_text(struct pcs_sheet *sheet, struct pcs_sheet_column *co
     column->texts++;
     if (index < 0) {
         const char *kept = column->distinct_texts++ < DISTINCT_TEXTS_MAX ? text : "...";
-        index = pcs_dictionary_try_add(&sheet->texts, kept, strlen(kept));
+        index = pcs_dictionary_add_text(&sheet->texts, kept);
     }
     return (uint32_t)(index + 1);
 }
 
-static bool append(struct pcs_sheet_column *column, uint32_t code, int offset)
+static void append(struct pcs_sheet_column *column, uint32_t code, int offset)
 {
-    if (PCS_GROW(column->cells, column->n) < 0)
-        return false;
-    column->cells[column->n++] = code;
-    if (column->offsets_n == OFFSETS_MAX)
-        return true;
-    if (PCS_GROW(column->offsets, column->offsets_n) < 0)
-        return false;
-    column->offsets[column->offsets_n++] = (uint16_t)(offset <= UINT16_MAX ? offset : 1);
-    return true;
+    *PCS_PUSH(column->cells, column->n) = code;
+    if (column->offsets_n < OFFSETS_MAX)
+        *PCS_PUSH(column->offsets, column->offsets_n) =
+            (uint16_t)(offset <= UINT16_MAX ? offset : 1);
 }
 
 int pcs_sheet_set(struct pcs_sheet *sheet, int column, const char *text, int offset)
@@ -164,21 +145,18 @@ int pcs_sheet_set(struct pcs_sheet *sheet, int column, const char *text, int off
     struct pcs_cell_number number;
     uint32_t code = 0;
 
-    if (*text) {
+    if (*text)
         code = pcs_cell_read_number(text, &number) ? encode_number(sheet, to, &number)
                                                    : encode_text(sheet, to, text);
-        if (code == 0)
-            return refuse_memory(sheet);
-    }
     if (to->n == 0)
         to->first = sheet->rows - 1;
     if (to->first + to->n == sheet->rows)
         return pcs_sheet_refuse_cell(sheet, sheet->rows - 1, column,
                                      "and is given again in the same row; expected it once");
     for (; to->first + to->n < sheet->rows; sheet->cells_n++) {
-        if (sheet->cells_n > 2 * PCS_SHEET_CELLS_MAX ||
-            !append(to, to->first + to->n + 1 == sheet->rows ? code : 0, offset))
-            return refuse_memory(sheet);
+        if (sheet->cells_n > 2 * PCS_SHEET_CELLS_MAX)
+            return pcs_error_memory(sheet->error, sheet->file);
+        append(to, to->first + to->n + 1 == sheet->rows ? code : 0, offset);
     }
     return 0;
 }

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "platforms/model.h"
+#include "sim/base/text/allocate.h"
 
 /* These limits keep a comparison to a fraction of a second. */
 #define ROUTES_MAX 4000000
@@ -22,11 +23,9 @@ struct pairing {
     int n;
 };
 
-static bool pairing_init(struct pairing *pairing, int a_n, int b_n)
+static struct pairing make_pairing(int a_n, int b_n)
 {
-    *pairing = (struct pairing){
-        .partners = {calloc((size_t)a_n, sizeof(int)), calloc((size_t)b_n, sizeof(int))}};
-    return pairing->partners[0] && pairing->partners[1];
+    return (struct pairing){.partners = {PCS_NEW(int, a_n), PCS_NEW(int, b_n)}};
 }
 
 static void pairing_fini(struct pairing *pairing)
@@ -84,7 +83,7 @@ static int count_places(const struct pcs_layout *layout, enum pcs_job_extent ext
 
 enum pcs_job_extent pcs_job_extent(const struct pcs_placed_job *job)
 {
-    struct side side = {};
+    [[gnu::cleanup(side_fini)]] struct side side = {};
     enum pcs_job_extent extent = side_init(&side, job) ? PCS_EXTENT_HOST : PCS_EXTENT_NETWORK;
 
     for (int rank = 1; rank < job->ranks && extent < PCS_EXTENT_NETWORK;) {
@@ -94,7 +93,6 @@ enum pcs_job_extent pcs_job_extent(const struct pcs_placed_job *job)
         else
             extent++;
     }
-    side_fini(&side);
     return extent;
 }
 
@@ -114,19 +112,17 @@ struct comparison {
 static bool find_leaders(const struct comparison *c, int a_size, int b_size,
                          struct leaders *leaders)
 {
-    struct pairing parts;
-    bool is_same = pairing_init(&parts, count_places(&c->a.layout, PCS_EXTENT_NETWORK),
-                                count_places(&c->b.layout, PCS_EXTENT_NETWORK));
+    [[gnu::cleanup(pairing_fini)]] struct pairing parts =
+        make_pairing(count_places(&c->a.layout, PCS_EXTENT_NETWORK),
+                     count_places(&c->b.layout, PCS_EXTENT_NETWORK));
 
-    leaders->ranks = calloc((size_t)c->ranks, sizeof *leaders->ranks);
-    is_same = is_same && leaders->ranks;
-    for (int rank = 0; is_same && rank < c->ranks; rank++) {
-        is_same = pair(&parts, c->a.places[rank] / a_size, c->b.places[rank] / b_size);
+    for (int rank = 0; rank < c->ranks; rank++) {
+        if (!pair(&parts, c->a.places[rank] / a_size, c->b.places[rank] / b_size))
+            return false;
         if (parts.n > leaders->n)
-            leaders->ranks[leaders->n++] = rank;
+            *PCS_PUSH(leaders->ranks, leaders->n) = rank;
     }
-    pairing_fini(&parts);
-    return is_same;
+    return true;
 }
 
 static bool have_same_neighbours(struct comparison *c)
@@ -214,13 +210,13 @@ static bool have_same_route(const struct comparison *c, int from, int to, struct
 
 static bool have_same_routes(const struct comparison *c, const struct leaders *receivers)
 {
-    struct pairing links;
-    bool is_same = pairing_init(&links, c->a.network->links_n, c->b.network->links_n);
+    [[gnu::cleanup(pairing_fini)]] struct pairing links =
+        make_pairing(c->a.network->links_n, c->b.network->links_n);
+    bool is_same = true;
 
     for (int i = 0; is_same && i < c->of_switches.n; i++)
         for (int j = 0; is_same && j < receivers->n; j++)
             is_same = have_same_route(c, c->of_switches.ranks[i], receivers->ranks[j], &links);
-    pairing_fini(&links);
     return is_same;
 }
 

@@ -31,7 +31,7 @@ enum pcs_job_extent {
     PCS_EXTENT_HOST,
     PCS_EXTENT_SWITCH, /**< a router, a leaf switch, or a group of the rendering spread */
     PCS_EXTENT_GROUP,  /**< a group or a pod */
-    PCS_EXTENT_NETWORK /**< also the answer when there is no memory */
+    PCS_EXTENT_NETWORK /**< also the answer if the ranks cannot be placed */
 };
 
 enum pcs_job_extent pcs_job_extent(const struct pcs_placed_job *job);

@@ -7,6 +7,7 @@
 
 #include "platforms/model.h"
 #include "platforms/named.h"
+#include "sim/base/text/allocate.h"
 
 static int map_model(const struct pcs_platform_spec *spec, enum pcs_placement placement, int ranks,
                      struct pcs_host_map *map, struct pcs_error *error)
@@ -19,10 +20,10 @@ static int map_model(const struct pcs_platform_spec *spec, enum pcs_placement pl
     map->of_rank = pcs_placement_hosts(&layout, placement, ranks, error);
     if (!map->of_rank)
         return -1;
-    map->numbers = calloc((size_t)ranks, sizeof *map->numbers);
-    int *ordinals = calloc((size_t)layout.hosts, sizeof *ordinals); /* 0 for an unused host */
-    const int rc = map->numbers && ordinals ? 0 : pcs_error_memory(error, NULL);
-    for (int rank = 0; rc == 0 && rank < ranks; rank++) {
+    map->numbers = PCS_NEW(int, ranks);
+    [[gnu::cleanup(pcs_free)]] int *ordinals =
+        PCS_NEW(int, layout.hosts); /* 0 for an unused host */
+    for (int rank = 0; rank < ranks; rank++) {
         const int number = map->of_rank[rank];
         if (ordinals[number] == 0) {
             map->numbers[map->hosts_n++] = number;
@@ -30,8 +31,7 @@ static int map_model(const struct pcs_platform_spec *spec, enum pcs_placement pl
         }
         map->of_rank[rank] = ordinals[number] - 1;
     }
-    free(ordinals);
-    return rc;
+    return 0;
 }
 
 static int map_file(const struct pcs_platform_spec *spec, int ranks, struct pcs_host_map *map,
@@ -39,14 +39,10 @@ static int map_file(const struct pcs_platform_spec *spec, int ranks, struct pcs_
 {
     if (!spec->rank_hosts && pcs_hostfile_read(spec->hostfile, ranks, &map->file, error) < 0)
         return -1;
-    map->of_rank = calloc((size_t)ranks, sizeof *map->of_rank);
-    if (!map->of_rank)
-        return pcs_error_memory(error, NULL);
+    map->of_rank = PCS_NEW(int, ranks);
     for (int rank = 0; rank < ranks; rank++) {
         const char *name = spec->rank_hosts ? spec->rank_hosts[rank] : map->file.hosts[rank].name;
-        map->of_rank[rank] = pcs_dictionary_try_add(&map->file.names, name, strlen(name));
-        if (map->of_rank[rank] < 0)
-            return pcs_error_memory(error, NULL);
+        map->of_rank[rank] = pcs_dictionary_add_text(&map->file.names, name);
     }
     map->hosts_n = map->file.names.n;
     return 0;
@@ -59,15 +55,12 @@ int pcs_host_map_make(const struct pcs_platform_spec *spec, enum pcs_placement p
     if ((spec->model == PCS_PLATFORM_FILE ? map_file(spec, ranks, map, error)
                                           : map_model(spec, placement, ranks, map, error)) < 0)
         return -1;
-    int *counts = calloc((size_t)ranks, sizeof *counts);
-    if (!counts)
-        return pcs_error_memory(error, NULL);
+    [[gnu::cleanup(pcs_free)]] int *counts = PCS_NEW(int, ranks);
     for (int rank = 0; rank < ranks; rank++) {
         const int count = ++counts[map->of_rank[rank]];
         map->most_ranks = MAX(map->most_ranks, count);
         map->is_irregular |= map->of_rank[rank] != rank / MAX(spec->ranks_per_node, 1);
     }
-    free(counts);
     return 0;
 }
 

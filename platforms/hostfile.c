@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 
 #define FILE_BYTES_MAX ((size_t)1 << 28)
 #define NAME_SIZE 257
@@ -58,16 +59,13 @@ static bool read_range(const char *text, struct range *range)
            (*end == ',' || *end == ']') && strchr(end, ']');
 }
 
-static int add_host(struct reading *r, const char *name, long slots)
+static void add_host(struct reading *r, const char *name, long slots)
 {
     for (; r->n < r->ranks && slots > 0; slots--) {
-        const int i = pcs_dictionary_try_add(&r->hostfile->names, name, strlen(name));
-        if (i < 0)
-            return pcs_error_memory(r->error, NULL);
+        const int i = pcs_dictionary_add_text(&r->hostfile->names, name);
         r->hostfile->hosts[r->n++] =
             (struct pcs_rank_host){pcs_dictionary_key(&r->hostfile->names, i), r->place.line};
     }
-    return 0;
 }
 
 /* Add the hosts whose names are @p prefix followed by an expansion of @p pattern. */
@@ -80,8 +78,10 @@ static int expand(struct reading *r, const char *prefix, const char *pattern, lo
 
     if (length >= NAME_SIZE - 1)
         return refuse(r, pattern, "expected a host name of at most 255 characters");
-    if (!*range.end)
-        return add_host(r, name, slots);
+    if (!*range.end) {
+        add_host(r, name, slots);
+        return 0;
+    }
     while (*range.end != ']') {
         if (!read_range(range.end + 1, &range))
             return refuse(r, pattern + plain, "expected a host list such as node[01-04,07]");
@@ -186,12 +186,8 @@ int pcs_hostfile_read(const char *path, int ranks, struct pcs_hostfile *hostfile
 
     if (pcs_text_read(&source, FILE_BYTES_MAX, &text, &length, error) < 0)
         return -1;
-    *hostfile = (struct pcs_hostfile){
-        .hosts = calloc((size_t)ranks, sizeof *hostfile->hosts),
-    };
-    if (!hostfile->hosts)
-        rc = pcs_error_memory(error, NULL);
-    else if (strlen(text) < length)
+    *hostfile = (struct pcs_hostfile){.hosts = PCS_NEW(struct pcs_rank_host, ranks)};
+    if (strlen(text) < length)
         rc = pcs_error_in(error, &source, "a zero byte; expected a text");
     else
         rc = read_lines(hostfile, text, &source, ranks, error);

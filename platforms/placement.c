@@ -11,18 +11,16 @@
 #include "platforms/hostfile.h"
 #include "platforms/model.h"
 #include "platforms/named.h"
+#include "sim/base/text/allocate.h"
 
-int pcs_hosts_shuffle(uint64_t seed, enum pcs_purpose purpose, int *numbers, int n)
+void pcs_hosts_shuffle(uint64_t seed, enum pcs_purpose purpose, int *numbers, int n)
 {
-    gsl_rng *stream = pcs_stream_create(seed, purpose, 0);
+    gsl_rng *stream = pcs_or_exit(pcs_stream_create(seed, purpose, 0));
 
-    if (!stream)
-        return -1;
     for (int i = 0; i < n; i++)
         numbers[i] = i;
     gsl_ran_shuffle(stream, numbers, (size_t)n, sizeof *numbers);
     gsl_rng_free(stream);
-    return 0;
 }
 
 /** The first host of each unit, then the second of each: the last unit may be smaller. */
@@ -70,25 +68,22 @@ int *pcs_placement_hosts(const struct pcs_layout *layout, enum pcs_placement pla
     const int unit = placement == PCS_PLACEMENT_ROUTERS  ? layout->router
                      : placement == PCS_PLACEMENT_GROUPS ? layout->group
                                                          : layout->hosts;
-    int *hosts = calloc((size_t)layout->hosts, sizeof *hosts);
-    int *of_rank = calloc((size_t)ranks, sizeof *of_rank);
-    int rc = hosts && of_rank ? 0 : pcs_error_memory(error, NULL);
+    int *of_rank = PCS_NEW(int, ranks);
 
-    if (rc == 0 && placement == PCS_PLACEMENT_FILE) {
-        rc = read_file(layout, ranks, of_rank, error);
-    } else if (rc == 0) {
-        deal(hosts, layout->hosts, unit);
-        if (placement == PCS_PLACEMENT_RANDOM &&
-            pcs_hosts_shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts) < 0)
-            rc = pcs_error_memory(error, NULL);
-        for (int rank = 0; rank < ranks; rank++)
-            of_rank[rank] = hosts[rank / layout->spec.ranks_per_node];
+    if (placement == PCS_PLACEMENT_FILE) {
+        if (read_file(layout, ranks, of_rank, error) == 0)
+            return of_rank;
+        free(of_rank);
+        return NULL;
     }
+    int *hosts = PCS_NEW(int, layout->hosts);
+    deal(hosts, layout->hosts, unit);
+    if (placement == PCS_PLACEMENT_RANDOM)
+        pcs_hosts_shuffle(layout->spec.seed, PCS_PURPOSE_PLACEMENT, hosts, layout->hosts);
+    for (int rank = 0; rank < ranks; rank++)
+        of_rank[rank] = hosts[rank / layout->spec.ranks_per_node];
     free(hosts);
-    if (rc == 0)
-        return of_rank;
-    free(of_rank);
-    return NULL;
+    return of_rank;
 }
 
 /** With a layout. @return NULL with errno */
@@ -101,7 +96,7 @@ static int *place(const struct pcs_platform_spec *spec, enum pcs_placement place
                      : pcs_placement_hosts(layout, placement, ranks, &error);
 
     if (!hosts)
-        errno = error.failure == PCS_FAILURE_MEMORY ? ENOMEM : EINVAL;
+        errno = EINVAL;
     return hosts;
 }
 
@@ -111,16 +106,14 @@ int *pcs_placement_places(const struct pcs_platform_spec *spec, enum pcs_placeme
     const int on_host = pcs_host_places(spec);
     struct pcs_layout layout;
     int *places = place(spec, placement, ranks, &layout);
-    int *taken = places ? calloc((size_t)layout.hosts, sizeof *taken) : NULL;
 
-    for (int rank = 0; taken && rank < ranks; rank++) {
+    if (!places)
+        return NULL;
+    int *taken = PCS_NEW(int, layout.hosts);
+    for (int rank = 0; rank < ranks; rank++) {
         const int host = places[rank];
         /* A file may put several on one GPU. */
         places[rank] = host * on_host + taken[host]++ % on_host;
-    }
-    if (!taken) {
-        free(places);
-        return NULL;
     }
     free(taken);
     return places;

@@ -1,9 +1,8 @@
 #include "platforms/slow_hosts.h"
 
-#include <stdlib.h>
-
 #include "platforms/host_map.h"
 #include "platforms/model.h"
+#include "sim/base/text/allocate.h"
 
 #define SLOW_FACTOR_MAX 1000000
 
@@ -14,13 +13,11 @@ static int mark_drawn(const struct pcs_platform_spec *spec, const struct pcs_hos
         return pcs_error_about(error, "slow_hosts",
                                "%d of %d hosts with ranks; expected at most that many",
                                spec->slow_hosts, map->hosts_n);
-    int *order = calloc((size_t)map->hosts_n, sizeof *order);
-    const bool is_drawn =
-        order && pcs_hosts_shuffle(spec->seed, PCS_PURPOSE_SLOW_HOSTS, order, map->hosts_n) == 0;
-    for (int i = 0; is_drawn && i < spec->slow_hosts; i++)
+    [[gnu::cleanup(pcs_free)]] int *order = PCS_NEW(int, map->hosts_n);
+    pcs_hosts_shuffle(spec->seed, PCS_PURPOSE_SLOW_HOSTS, order, map->hosts_n);
+    for (int i = 0; i < spec->slow_hosts; i++)
         is_slow[order[i]] = true;
-    free(order);
-    return is_drawn ? 0 : pcs_error_memory(error, NULL);
+    return 0;
 }
 
 static int mark_named(const struct pcs_name_list *names, const struct pcs_host_map *map,
@@ -37,47 +34,33 @@ static int mark_named(const struct pcs_name_list *names, const struct pcs_host_m
     return 0;
 }
 
-static int slow_down(const struct pcs_platform_spec *spec, const struct pcs_host_map *map,
-                     int ranks, double *factors, struct pcs_error *error)
+static int mark_slow(const struct pcs_platform_spec *spec, const struct pcs_host_map *map,
+                     bool *is_slow, struct pcs_error *error)
 {
-    bool *is_slow = calloc((size_t)map->hosts_n, sizeof *is_slow);
-
-    if (!is_slow)
-        return pcs_error_memory(error, NULL);
-    int rc = mark_drawn(spec, map, is_slow, error);
-    if (rc == 0 && !(spec->slow_factor >= 1 && spec->slow_factor <= SLOW_FACTOR_MAX))
-        rc = pcs_error_about(error, "slow_factor", "%g times slower; expected 1 to %d",
-                             spec->slow_factor, SLOW_FACTOR_MAX);
-    if (rc == 0)
-        rc = mark_named(&spec->slow_host_names, map, is_slow, error);
-    for (int rank = 0; rank < ranks; rank++)
-        factors[rank] = is_slow[map->of_rank[rank]] ? spec->slow_factor : 1;
-    free(is_slow);
-    return rc;
+    if (mark_drawn(spec, map, is_slow, error) < 0)
+        return -1;
+    if (!(spec->slow_factor >= 1 && spec->slow_factor <= SLOW_FACTOR_MAX))
+        return pcs_error_about(error, "slow_factor", "%g times slower; expected 1 to %d",
+                               spec->slow_factor, SLOW_FACTOR_MAX);
+    return mark_named(&spec->slow_host_names, map, is_slow, error);
 }
 
 double *pcs_platform_slowdowns(const struct pcs_platform_spec *spec, enum pcs_placement placement,
                                int ranks, struct pcs_error *error)
 {
-    double *factors = calloc((size_t)ranks, sizeof *factors);
-    struct pcs_host_map map;
+    [[gnu::cleanup(pcs_host_map_fini)]] struct pcs_host_map map = {};
+    const bool has_slow = pcs_platform_has_slow_hosts(spec);
 
-    if (!factors) {
-        pcs_error_memory(error, NULL);
+    if (has_slow && pcs_host_map_make(spec, placement, ranks, &map, error) < 0) {
+        if (spec->file)
+            pcs_error_blame_key(error, "hostfile");
         return NULL;
     }
+    [[gnu::cleanup(pcs_free)]] bool *is_slow = PCS_NEW(bool, map.hosts_n);
+    if (has_slow && mark_slow(spec, &map, is_slow, error) < 0)
+        return NULL;
+    double *factors = PCS_NEW(double, ranks);
     for (int rank = 0; rank < ranks; rank++)
-        factors[rank] = 1;
-    if (!pcs_platform_has_slow_hosts(spec))
-        return factors;
-    int rc = pcs_host_map_make(spec, placement, ranks, &map, error);
-    if (rc == 0)
-        rc = slow_down(spec, &map, ranks, factors, error);
-    else if (spec->file)
-        pcs_error_blame_key(error, "hostfile");
-    pcs_host_map_fini(&map);
-    if (rc == 0)
-        return factors;
-    free(factors);
-    return NULL;
+        factors[rank] = has_slow && is_slow[map.of_rank[rank]] ? spec->slow_factor : 1;
+    return factors;
 }

@@ -3,27 +3,24 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 #define ELLIPSIS "\xE2\x80\xA6"
 
 static int add_device(struct pcs_benchmark_devices *d, int rank, const char *host,
                       const struct pcs_benchmark_tables *t)
 {
-    const int listed = d->ranks.n;
-    const int host_number = pcs_dictionary_try_add(&d->hosts, host, strlen(host));
-    const int entry = host_number < 0 || PCS_GROW(d->host_numbers, listed) < 0
-                          ? -1
-                          : pcs_dictionary_try_add(&d->ranks, &rank, sizeof rank);
+    int listed = d->ranks.n;
+    const int host_number = pcs_dictionary_add_text(&d->hosts, host);
+    const int entry = pcs_dictionary_add(&d->ranks, &rank, sizeof rank);
 
-    if (entry < 0)
-        return pcs_error_memory(t->error, NULL);
-    if (entry < listed && d->host_numbers[entry] != host_number)
+    if (entry == listed)
+        *PCS_PUSH(d->host_numbers, listed) = host_number;
+    if (d->host_numbers[entry] != host_number)
         return pcs_error_at(t->error, t->place,
                             "rank %d is on two hosts; expected one job (without MPI=1, nccl-tests "
                             "measures each node separately)",
                             rank);
-    d->host_numbers[entry] = host_number;
     if (rank >= d->least_ranks)
         d->least_ranks = rank + 1;
     d->is_open = false;

@@ -27,7 +27,7 @@ bool pcs_benchmark_is_file(const char *path)
         for (size_t i = 0; i < countof(marks); i++)
             is_found = is_found || strstr(line, marks[i]);
     }
-    is_found = is_found || (ferror(in) && (errno == ENOMEM || errno == EBADMSG));
+    is_found = is_found || (ferror(in) && errno == EBADMSG);
     fclose(in);
     return is_found;
 }

@@ -16,11 +16,10 @@ enum pcs_benchmark_type pcs_mpi_read_type(const char *name)
     return PCS_BENCHMARK_TYPE_OTHER;
 }
 
-int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
-                        struct pcs_benchmark_tables *t)
+void pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
+                         struct pcs_benchmark_tables *t)
 {
-    if (pcs_benchmark_begin_table(t, header.tool) < 0)
-        return -1;
+    pcs_benchmark_begin_table(t, header.tool);
     struct pcs_benchmark_table *table = pcs_benchmark_last_table(t);
     table->job.ranks = r->processes;
     table->is_on_gpus = header.is_on_gpus;
@@ -28,7 +27,6 @@ int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
     r->table = t->tables_n;
     r->header = header;
     r->last_bytes = 0;
-    return 0;
 }
 
 /** A clock time or the label of a rank also begins with digits, but a colon follows them. */

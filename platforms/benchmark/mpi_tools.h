@@ -40,11 +40,11 @@ struct pcs_mpi_header pcs_imb_read_heading(struct pcs_mpi_reader *r,
 /** @param name  of an MPI datatype, which a full stop may follow */
 enum pcs_benchmark_type pcs_mpi_read_type(const char *name);
 
-/** The following functions return 0, or -1 with the error of @p t. */
-int pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
-                        struct pcs_benchmark_tables *t);
+void pcs_mpi_begin_table(struct pcs_mpi_reader *r, struct pcs_mpi_header header,
+                         struct pcs_benchmark_tables *t);
 
-/** Read a line if it is a row of the reader's table, and that table is still the latest. */
+/** Read a line if it is a row of the reader's table, and that table is still the latest.
+ *  @return 0, or -1 with the error of @p t */
 int pcs_mpi_read_row(struct pcs_mpi_reader *r, const struct pcs_benchmark_line *line,
                      struct pcs_benchmark_tables *t);
 

@@ -3,12 +3,12 @@
  * those of the launcher, the scheduler and NCCL_DEBUG, are skipped.
  */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "platforms/benchmark/mpi_tools.h"
 #include "platforms/benchmark/nccl.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 
 struct readers {
     struct pcs_benchmark_tables tables;
@@ -26,7 +26,8 @@ static int read_line(struct readers *r, char *text, bool is_ended)
         header = pcs_imb_read_heading(&r->mpi, &line);
     if (header.tool) {
         pcs_nccl_end_table(&r->nccl, &r->tables);
-        return pcs_mpi_begin_table(&r->mpi, header, &r->tables);
+        pcs_mpi_begin_table(&r->mpi, header, &r->tables);
+        return 0;
     }
     if (pcs_nccl_read_line(&r->nccl, &line, &r->tables) < 0)
         return -1;
@@ -56,7 +57,7 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
 {
     const struct pcs_source source = {.name = name, .has_places = true};
     struct readers r = {.tables = {.given = job, .place = {&source, 0, 1}, .error = error}};
-    char *text = NULL;
+    [[gnu::cleanup(pcs_free)]] char *text = NULL;
     size_t capacity = 0;
     int rc = 0;
 
@@ -65,15 +66,14 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
         r.tables.place.line++;
         rc = read_lines(&r, text);
     }
+    if (rc == 0 && !feof(in) && errno == ENOMEM)
+        pcs_exit_without_memory();
     if (rc == 0 && !feof(in))
-        rc = errno == ENOMEM
-                 ? pcs_error_memory(error, source.name)
-                 : pcs_error_in(error, &source, "cannot read: %s", pcs_text_describe_error(errno));
+        rc = pcs_error_in(error, &source, "cannot read: %s", pcs_text_describe_error(errno));
     if (rc == 0) {
         pcs_nccl_end_table(&r.nccl, &r.tables);
         rc = pcs_benchmark_combine(&r.tables, benchmark);
     }
-    free(text);
     pcs_benchmark_devices_fini(&r.nccl.devices);
     pcs_benchmark_tables_fini(&r.tables);
     return rc;

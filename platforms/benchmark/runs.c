@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "platforms/benchmark/tables.h"
+#include "sim/base/text/allocate.h"
 
 /* Runs are of different configurations if they disagree at more than this share of their sizes. */
 #define OUTLIER_SHARE (1.0 / 3)
@@ -227,9 +228,9 @@ int pcs_benchmark_merge_runs(struct pcs_benchmark_tables *t, struct pcs_benchmar
                 t->error, ((struct pcs_place){t->place.source, t->rows[first].line, 1}),
                 "more than %d sizes; expected fewer, as -f 2 gives", PCS_BENCHMARK_SIZES_MAX);
 
-    struct agreement *agreements = calloc((size_t)t->tables_n, sizeof *agreements);
-    const int rc = agreements ? merge(t, agreements, benchmark) : pcs_error_memory(t->error, NULL);
-    free(agreements);
+    [[gnu::cleanup(pcs_free)]] struct agreement *agreements =
+        PCS_NEW(struct agreement, t->tables_n);
+    const int rc = merge(t, agreements, benchmark);
     if (rc == 0) /* An earlier method may have failed. */
         t->error->text[0] = '\0';
     return rc;

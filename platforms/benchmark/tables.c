@@ -2,15 +2,12 @@
 
 #include <stdlib.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
-int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
+void pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool)
 {
-    if (PCS_GROW(t->tables, t->tables_n) < 0)
-        return pcs_error_memory(t->error, NULL);
-    t->tables[t->tables_n++] =
+    *PCS_PUSH(t->tables, t->tables_n) =
         (struct pcs_benchmark_table){.tool = tool, .line = t->place.line, .missing_rank = -1};
-    return 0;
 }
 
 int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double microseconds,
@@ -22,13 +19,11 @@ int pcs_benchmark_add_row(struct pcs_benchmark_tables *t, double bytes, double m
         return pcs_error_at(t->error, t->place,
                             "%g bytes in %g us; expected at most 1 TiB and a positive time", bytes,
                             microseconds);
-    if (PCS_GROW(t->rows, t->rows_n) < 0)
-        return pcs_error_memory(t->error, NULL);
-    t->rows[t->rows_n++] = (struct pcs_benchmark_row){.bytes = (uint64_t)bytes,
-                                                      .seconds = 1e-6 * microseconds,
-                                                      .table = t->tables_n - 1,
-                                                      .line = t->place.line,
-                                                      .sum = sum};
+    *PCS_PUSH(t->rows, t->rows_n) = (struct pcs_benchmark_row){.bytes = (uint64_t)bytes,
+                                                               .seconds = 1e-6 * microseconds,
+                                                               .table = t->tables_n - 1,
+                                                               .line = t->place.line,
+                                                               .sum = sum};
     pcs_benchmark_last_table(t)->rows_n++;
     return 0;
 }

@@ -51,8 +51,8 @@ struct pcs_benchmark_tables {
     int tables_n, rows_n;
 };
 
-/** Begin a table at the current line. @return 0, or -1 with the error */
-int pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool);
+/** Begin a table at the current line. */
+void pcs_benchmark_begin_table(struct pcs_benchmark_tables *t, const char *tool);
 
 /** @return the latest table, which must exist */
 static inline struct pcs_benchmark_table *pcs_benchmark_last_table(struct pcs_benchmark_tables *t)

@@ -165,21 +165,13 @@ static int note_element(void *context, const struct pcs_xml_element *element)
     return 0;
 }
 
-static bool index_hosts(struct survey *s, int ranks)
+static void index_hosts(struct survey *s, int ranks)
 {
-    s->first_ranks = calloc((size_t)ranks, sizeof *s->first_ranks);
-    if (!s->first_ranks)
-        return false;
     for (int rank = 0; rank < ranks; rank++) {
-        const int known_n = s->names.n;
-        const int number =
-            pcs_dictionary_try_add(&s->names, s->hosts[rank], strlen(s->hosts[rank]));
-        if (number < 0)
-            return false;
-        if (number == known_n)
-            s->first_ranks[number] = rank;
+        int known_n = s->names.n;
+        if (pcs_dictionary_add_text(&s->names, s->hosts[rank]) == known_n)
+            *PCS_PUSH(s->first_ranks, known_n) = rank;
     }
-    return true;
 }
 
 static bool send_notices(const struct survey *s, const char *platform,
@@ -212,28 +204,18 @@ static bool send_notices(const struct survey *s, const char *platform,
     return are_unequal || speed->line || state->line;
 }
 
-/* The run itself reports a file that cannot be read. */
-static int skip_unless_out_of_memory(const struct pcs_error *error)
-{
-    return error->failure == PCS_FAILURE_MEMORY ? -1 : 0;
-}
-
-int pcs_host_speeds_tell(const char *platform, const char *const *hosts, int ranks,
-                         const struct pcs_notices *notices)
+bool pcs_host_speeds_tell(const char *platform, const char *const *hosts, int ranks,
+                          const struct pcs_notices *notices)
 {
     struct survey s = {.hosts = hosts, .slowest.flops = (double)INFINITY};
-    struct pcs_error error;
-    int rc;
+    struct pcs_error ignored; /* The run itself reports a file that cannot be read. */
 
-    if (!index_hosts(&s, ranks))
-        rc = -1;
-    else if (pcs_xml_walk(platform, note_element, &s, &error) < 0)
-        rc = skip_unless_out_of_memory(&error);
-    else
-        rc = send_notices(&s, platform, notices);
+    index_hosts(&s, ranks);
+    const bool has_notice = pcs_xml_walk(platform, note_element, &s, &ignored) == 0 &&
+                            send_notices(&s, platform, notices);
     pcs_dictionary_fini(&s.names);
     free(s.first_ranks);
-    return rc;
+    return has_notice;
 }
 
 /* ---- scenarios ------------------------------------------------------------------------------- */
@@ -245,29 +227,23 @@ static bool add_if_new(const struct pcs_platform_spec *spec, int ranks, struct p
 
     if (pcs_dictionary_find(seen, spec->file, strlen(spec->file)) >= 0)
         return false;
-    char *job = pcs_text_format("%d\n%s\n%s", ranks, spec->file, spec->hostfile);
-    const int number = pcs_dictionary_add_text(seen, job);
-    free(job);
-    return number == known_n;
+    [[gnu::cleanup(pcs_free)]] char *job =
+        pcs_text_format("%d\n%s\n%s", ranks, spec->file, spec->hostfile);
+    return pcs_dictionary_add_text(seen, job) == known_n;
 }
 
-int pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks,
-                                 struct pcs_dictionary *seen, const struct pcs_notices *notices)
+void pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks,
+                                  struct pcs_dictionary *seen, const struct pcs_notices *notices)
 {
-    struct pcs_hostfile file;
-    struct pcs_error error;
+    [[gnu::cleanup(pcs_hostfile_fini)]] struct pcs_hostfile file = {};
+    struct pcs_error ignored;
 
-    if (spec->model != PCS_PLATFORM_FILE || (seen && !add_if_new(spec, ranks, seen)))
-        return 0;
-    if (pcs_hostfile_read(spec->hostfile, ranks, &file, &error) < 0)
-        return skip_unless_out_of_memory(&error);
-    const char **hosts = calloc((size_t)ranks, sizeof *hosts);
-    for (int rank = 0; hosts && rank < ranks; rank++)
+    if (spec->model != PCS_PLATFORM_FILE || (seen && !add_if_new(spec, ranks, seen)) ||
+        pcs_hostfile_read(spec->hostfile, ranks, &file, &ignored) < 0)
+        return;
+    [[gnu::cleanup(pcs_free)]] const char **hosts = PCS_NEW(const char *, ranks);
+    for (int rank = 0; rank < ranks; rank++)
         hosts[rank] = file.hosts[rank].name;
-    const int rc = hosts ? pcs_host_speeds_tell(spec->file, hosts, ranks, notices) : -1;
-    if (rc > 0 && seen)
+    if (pcs_host_speeds_tell(spec->file, hosts, ranks, notices) && seen)
         pcs_dictionary_add_text(seen, spec->file);
-    free(hosts);
-    pcs_hostfile_fini(&file);
-    return rc;
 }

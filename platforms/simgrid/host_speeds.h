@@ -15,17 +15,17 @@
  * Send at most one notice each about unequal speeds, speed profiles and state profiles. Blocks.
  *
  * @param hosts  the name of each rank's host
- * @return 1 if there was a notice, 0 if there was none, or -1 without memory
+ * @return whether there was a notice
  */
-int pcs_host_speeds_tell(const char *platform, const char *const *hosts, int ranks,
-                         const struct pcs_notices *notices);
+bool pcs_host_speeds_tell(const char *platform, const char *const *hosts, int ranks,
+                          const struct pcs_notices *notices);
 
 /**
  * The same for the files of a PCS_PLATFORM_FILE spec; other models have no notices.
  *
  * @param seen  NULL, or shared by all calls of a command, which then tells of each file only once
  */
-int pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks,
-                                 struct pcs_dictionary *seen, const struct pcs_notices *notices);
+void pcs_host_speeds_tell_of_spec(const struct pcs_platform_spec *spec, int ranks,
+                                  struct pcs_dictionary *seen, const struct pcs_notices *notices);
 
 #endif

@@ -32,7 +32,7 @@ typedef int pcs_xml_visit(void *context, const struct pcs_xml_element *element);
  * Call @p visit for each element of the file @p path. Blocks.
  *
  * @return the value with which @p visit ended the walk, or else 0; -1 with @p error if the file
- *         cannot be read or there is no memory
+ *         cannot be read
  */
 int pcs_xml_walk(const char *path, pcs_xml_visit *visit, void *context, struct pcs_error *error);
 

@@ -119,16 +119,15 @@ static void tell_once(char *lines, struct pcs_words *told, const struct pcs_noti
     }
 }
 
-/** Take the notices out of a combination's scenario. @return 0, or -1 without memory */
-static int add_notices(struct plan_notices *notices, struct pcs_scenario *scenario,
-                       enum pcs_simulator machine)
+/** Take the notices out of a combination's scenario. */
+static void add_notices(struct plan_notices *notices, struct pcs_scenario *scenario,
+                        enum pcs_simulator machine)
 {
     pcs_trace_use_add(&notices->traces, scenario);
     tell_once(scenario->left_out, &notices->told, notices->out);
-    if (machine != PCS_ON_SMPI)
-        return 0;
-    return pcs_host_speeds_tell_of_spec(&scenario->platform, scenario->ranks,
-                                        &notices->platform_files, notices->out);
+    if (machine == PCS_ON_SMPI)
+        pcs_host_speeds_tell_of_spec(&scenario->platform, scenario->ranks, &notices->platform_files,
+                                     notices->out);
 }
 
 /** Send what depends on all runs if @p status is good, and release @p notices. */
@@ -241,10 +240,7 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
                                     .trains = scenario.train.model != PCS_TRAIN_NONE,
                                     .has_barrier = scenario.barrier,
                                     .has_policy = scenario.collective.policy};
-    if (model.data.failed || add_notices(notices, &scenario, model.machine) < 0) {
-        pcs_scenario_fini(&scenario);
-        return PCS_FAIL_MEMORY(error);
-    }
+    add_notices(notices, &scenario, model.machine);
     [[gnu::cleanup(pcs_free)]] char *text = pcs_scenario_text(&scenario);
     model.cluster = pcs_plan_add_cluster(plan, text, pcs_scenario_has_fixed_delays(&scenario),
                                          pcs_seed_files_exist(&scenario.seed_files));

@@ -10,7 +10,6 @@
 #include "sim/base/csv/sheet/sheet.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 
 /* The limit on steps times ranks, since the table has an offset for each combination. */
 #define GRADIENTS_MAX 100000000
@@ -60,9 +59,7 @@ static int add_row(const struct pcs_sheet *sheet, const int *columns, uint64_t e
     if (rows->steps * rows->ranks > GRADIENTS_MAX)
         return pcs_sheet_refuse_at(sheet, (int)row.line, 1, "steps times ranks exceeds %d",
                                    GRADIENTS_MAX);
-    if (PCS_GROW(rows->at, rows->n) < 0)
-        return pcs_error_memory(sheet->error, NULL);
-    rows->at[rows->n++] = row;
+    *PCS_PUSH(rows->at, rows->n) = row;
     return 0;
 }
 
@@ -71,7 +68,7 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
 {
     static const char *const names[COLUMNS] = {"step", "rank", "index", "value"};
     const unsigned whole_columns = 1U << STEP | 1U << RANK | 1U << INDEX;
-    struct pcs_sheet sheet = {.file = path, .error = error};
+    [[gnu::cleanup(pcs_sheet_fini)]] struct pcs_sheet sheet = {.file = path, .error = error};
     FILE *in = pcs_text_open(path);
     int columns[COLUMNS];
 
@@ -82,7 +79,6 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
         rc = pcs_sheet_find_columns(&sheet, names, COLUMNS, COLUMNS, whole_columns, columns);
     while (rc == 0 && rows->n < sheet.rows)
         rc = add_row(&sheet, columns, elements, rows);
-    pcs_sheet_fini(&sheet);
     fclose(in);
     return rc;
 }
@@ -118,13 +114,8 @@ static struct pcs_gradient_table *make_table(const struct rows *rows)
     const size_t gradients = rows->steps * rows->ranks;
     struct pcs_gradient_table *table = PCS_NEW(struct pcs_gradient_table, 1);
 
-    *table = (struct pcs_gradient_table){rows->steps, rows->ranks,
-                                         calloc(gradients + 1, sizeof *table->offsets),
-                                         calloc(rows->n, sizeof *table->entries)};
-    if (!table->offsets || !table->entries) {
-        pcs_gradient_table_destroy(table);
-        return NULL;
-    }
+    *table = (struct pcs_gradient_table){rows->steps, rows->ranks, PCS_NEW(size_t, gradients + 1),
+                                         PCS_NEW(struct pcs_gradient_entry, rows->n)};
     for (size_t i = 0; i < rows->n; i++) {
         const struct row *row = &rows->at[i];
         table->entries[i] = (struct pcs_gradient_entry){row->key[INDEX], row->value};
@@ -141,11 +132,8 @@ struct pcs_gradient_table *pcs_gradient_table_read(const char *path, uint64_t el
     struct rows rows = {};
     struct pcs_gradient_table *table = NULL;
 
-    if (read_rows(path, elements, &rows, error) == 0 && sort_rows(path, &rows, error) == 0) {
+    if (read_rows(path, elements, &rows, error) == 0 && sort_rows(path, &rows, error) == 0)
         table = make_table(&rows);
-        if (!table)
-            pcs_error_memory(error, path);
-    }
     free(rows.at);
     return table;
 }

@@ -2,12 +2,13 @@
 
 #include <math.h>
 #include <stdcountof.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_statistics_double.h>
+
+#include "sim/base/text/allocate.h"
 
 /* Ranks have something in common if chance would make them so alike in fewer logs than this. */
 constexpr double CHANCE = 0.001;
@@ -312,11 +313,6 @@ static void find_levels(const struct search *s, const uint8_t *groups, uint8_t g
     }
 }
 
-static void release(double **memory)
-{
-    free(*memory);
-}
-
 int pcs_levels_find(const double *times_s, size_t ranks, size_t steps, double *levels_s,
                     uint8_t *groups)
 {
@@ -327,7 +323,7 @@ int pcs_levels_find(const double *times_s, size_t ranks, size_t steps, double *l
         memset(groups, 0, steps);
         return 0;
     }
-    [[gnu::cleanup(release)]] double *memory = calloc(2 * ranks + 7 * steps, sizeof *memory);
+    [[gnu::cleanup(pcs_free)]] double *memory = PCS_TRY_NEW(double, 2 * ranks + 7 * steps);
     if (!memory)
         return -1;
     struct search s = {.times_s = times_s,

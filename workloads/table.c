@@ -7,7 +7,6 @@
 #include "sim/base/csv/sheet/default_header.h"
 #include "sim/base/csv/unread_columns.h"
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 
 /* Bins may overlap by this part of the narrower one: edges are often rounded. */
 #define OVERLAP_MAX 0.01
@@ -20,11 +19,8 @@ struct pcs_delay_table *pcs_delay_table_create_trace(int ranks, uint32_t steps)
 
     table->ranks = ranks;
     table->steps = steps;
-    table->values = calloc((size_t)ranks * steps, sizeof *table->values);
-    if (table->values)
-        return table;
-    free(table);
-    return NULL;
+    table->values = PCS_NEW(double, (size_t)ranks *steps);
+    return table;
 }
 
 void pcs_delay_table_destroy(struct pcs_delay_table *table)
@@ -66,9 +62,7 @@ static int add_bin(const struct pcs_sheet *sheet, size_t row, const int *at,
                                          before->hi);
         bin.lo = before->hi; /* a rounded edge: the bin is still 99 % as wide */
     }
-    if (PCS_GROW(table->bins, table->n) < 0)
-        return pcs_error_memory(sheet->error, sheet->file);
-    table->bins[table->n++] = bin;
+    *PCS_PUSH(table->bins, table->n) = bin;
     return 0;
 }
 
@@ -79,9 +73,7 @@ static int add_value(const struct pcs_sheet *sheet, size_t row, const int *at,
 
     if (pcs_sheet_read_number(sheet, row, at[0], &value) < 0)
         return -1;
-    if (PCS_GROW(table->values, table->n) < 0)
-        return pcs_error_memory(sheet->error, sheet->file);
-    table->values[table->n++] = value;
+    *PCS_PUSH(table->values, table->n) = value;
     table->max = fmax(table->max, value);
     return 0;
 }

@@ -40,7 +40,7 @@ struct pcs_delay_table {
 int pcs_delay_table_read(FILE *in, const char *name, struct pcs_delay_table **table,
                          struct pcs_error *error);
 
-/** @return a trace of zeros, or NULL when there is no memory */
+/** @return a trace of zeros */
 struct pcs_delay_table *pcs_delay_table_create_trace(int ranks, uint32_t steps);
 
 /** Release a table; NULL is allowed. */

@@ -51,6 +51,6 @@ void pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_sim
 
 /** Print bounds of `messages` and `bytes_sent` of the run's summary.
  *  @return 0, or -1 when there is no memory for a rank's schedule */
-int pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
+void pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
 
 #endif

@@ -180,8 +180,6 @@ void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
         return;
     if (begin_reading(&csv, in, path, &error) == 0)
         warn_of_unread(&csv, notices);
-    else if (error.failure == PCS_FAILURE_MEMORY)
-        pcs_exit_without_memory();
     fclose(in);
 }
 

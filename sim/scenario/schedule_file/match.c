@@ -2,8 +2,8 @@
  * Pairs the rows that send with the rows that receive. Messages between two ranks arrive in the
  * order in which they were sent, so that order alone decides which row receives which message.
  */
-#include <stdlib.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
 
 /* For each sender and receiver, a list of the sending rows that have no partner yet. A link is the
@@ -77,13 +77,8 @@ static int match_all(struct pcs_schedule_rows *rows, const struct sends *sends)
 
 int pcs_schedule_rows_match(struct pcs_schedule_rows *rows)
 {
-    const struct sends sends = {
-        .heads = calloc((size_t)rows->ranks * (size_t)rows->ranks, sizeof *sends.heads),
-        .links = calloc((size_t)rows->n + 1, sizeof *sends.links)};
-    const int rc = sends.heads && sends.links ? match_all(rows, &sends)
-                                              : pcs_error_memory(rows->error, rows->file);
+    [[gnu::cleanup(pcs_free)]] int *heads = PCS_NEW(int, rows->ranks * rows->ranks);
+    [[gnu::cleanup(pcs_free)]] int *links = PCS_NEW(int, rows->n);
 
-    free(sends.heads);
-    free(sends.links);
-    return rc;
+    return match_all(rows, &(struct sends){heads, links});
 }

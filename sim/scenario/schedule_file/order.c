@@ -6,9 +6,9 @@
  * has consumed this rank's previous message. No row is ever held up by another's progress, so the
  * outcome does not depend on the order in which ranks are advanced.
  */
-#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
 
 /* A message names only so many ranks of a cycle. */
@@ -112,30 +112,21 @@ static int refuse_deadlock(const struct execution *e)
 
 /* ---- all ranks ------------------------------------------------------------------------------- */
 
-static int execute(struct execution *e)
-{
-    for (int rank = 0; rank < e->rows->ranks; rank++) {
-        e->ranks[rank].row = e->rows->first[rank];
-        wake(e, rank);
-    }
-    while (e->pending_n > 0) {
-        const int rank = e->pending[--e->pending_n];
-        e->ranks[rank].is_pending = false;
-        advance(e, rank);
-    }
-    return e->ended_n == e->rows->n ? 0 : refuse_deadlock(e);
-}
-
 int pcs_schedule_rows_order(struct pcs_schedule_rows *rows)
 {
-    struct execution e = {.rows = rows,
-                          .ranks = calloc((size_t)rows->ranks, sizeof *e.ranks),
-                          .pending = calloc((size_t)rows->ranks, sizeof *e.pending)};
+    [[gnu::cleanup(pcs_free)]] struct rank_state *ranks = PCS_NEW(struct rank_state, rows->ranks);
+    [[gnu::cleanup(pcs_free)]] int *pending = PCS_NEW(int, rows->ranks);
+    struct execution e = {.rows = rows, .ranks = ranks, .pending = pending};
 
-    rows->order = calloc((size_t)rows->n + 1, sizeof *rows->order);
-    const int rc = e.ranks && e.pending && rows->order ? execute(&e)
-                                                       : pcs_error_memory(rows->error, rows->file);
-    free(e.ranks);
-    free(e.pending);
-    return rc;
+    rows->order = PCS_NEW(int, rows->n);
+    for (int rank = 0; rank < rows->ranks; rank++) {
+        ranks[rank].row = rows->first[rank];
+        wake(&e, rank);
+    }
+    while (e.pending_n > 0) {
+        const int rank = pending[--e.pending_n];
+        ranks[rank].is_pending = false;
+        advance(&e, rank);
+    }
+    return e.ended_n == rows->n ? 0 : refuse_deadlock(&e);
 }

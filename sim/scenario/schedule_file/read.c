@@ -10,6 +10,7 @@
 
 #include "sim/base/csv/sheet/sheet.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
 
 /* A message has three adjacent columns: the peer, the first block and the end. */
@@ -130,9 +131,7 @@ static int read_rows(struct reading *r)
                                         "empty file; expected the header " PCS_SCHEDULE_HEADER);
     if (pcs_sheet_find_columns(&r->sheet, names, COLUMNS, COLUMNS, (1U << OP) - 1, r->columns) < 0)
         return -1;
-    rows->at = calloc(r->sheet.rows + 1, sizeof *rows->at);
-    if (!rows->at)
-        return pcs_error_memory(rows->error, rows->file);
+    rows->at = PCS_NEW(struct pcs_schedule_row, r->sheet.rows);
     for (; r->row < r->sheet.rows; r->row++) {
         struct pcs_schedule_row *row = &rows->at[rows->n];
         if (read_row(r, row) < 0)
@@ -164,15 +163,11 @@ static int check_size(const struct reading *r)
 }
 
 /* A counting sort, which keeps the order of each rank's rows. */
-static int group_by_rank(struct pcs_schedule_rows *rows)
+static void group_by_rank(struct pcs_schedule_rows *rows)
 {
-    struct pcs_schedule_row *grouped = calloc((size_t)rows->n + 1, sizeof *grouped);
+    struct pcs_schedule_row *grouped = PCS_NEW(struct pcs_schedule_row, rows->n);
 
-    rows->first = calloc((size_t)rows->ranks + 1, sizeof *rows->first);
-    if (!grouped || !rows->first) {
-        free(grouped);
-        return pcs_error_memory(rows->error, rows->file);
-    }
+    rows->first = PCS_NEW(int, rows->ranks + 1);
     for (int i = 0; i < rows->n; i++)
         rows->first[rows->at[i].rank]++;
     for (int rank = 1; rank <= rows->ranks; rank++)
@@ -181,7 +176,6 @@ static int group_by_rank(struct pcs_schedule_rows *rows)
         grouped[--rows->first[rows->at[i].rank]] = rows->at[i];
     free(rows->at);
     rows->at = grouped;
-    return 0;
 }
 
 int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
@@ -205,5 +199,7 @@ int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
     pcs_sheet_fini(&r.sheet);
     fclose(in);
     rows->ranks = r.greatest_rank + 1;
-    return is_read ? group_by_rank(rows) : -1;
+    if (is_read)
+        group_by_rank(rows);
+    return is_read ? 0 : -1;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
 #include "sim/scenario/schedule_file/terms.h"
 
@@ -24,68 +25,59 @@ static int *vector_of(const struct execution *e, int rank)
 
 /* ---- execution ------------------------------------------------------------------------------- */
 
-/* Begin the row of @p rank with this index, if it has one. @return whether there was memory */
-static bool send_blocks(const struct execution *e, int rank, int index)
+/* Begin the row of @p rank with this index, if it has one. */
+static void send_blocks(const struct execution *e, int rank, int index)
 {
     if (index == e->rows->first[rank + 1] || e->rows->at[index].send_to == PCOLL_NOBODY)
-        return true;
+        return;
     const struct pcoll_span span = e->rows->at[index].send;
     const size_t bytes = (size_t)(span.end - span.first) * sizeof(int);
-    e->messages[index] = malloc(bytes);
-    return e->messages[index] && memcpy(e->messages[index], vector_of(e, rank) + span.first, bytes);
+    e->messages[index] = pcs_or_exit(malloc(bytes));
+    memcpy(e->messages[index], vector_of(e, rank) + span.first, bytes);
 }
 
-/* Adjacent blocks with the same two terms share their sum. @return whether there was memory */
-static bool reduce(struct execution *e, int index, int *own, const int *message, int n)
+/* Adjacent blocks with the same two terms share their sum. */
+static void reduce(struct execution *e, int index, int *own, const int *message, int n)
 {
     for (int i = 0; i < n;) {
         const int left = own[i], right = message[i];
         const int sum = pcs_terms_add(&e->terms, left, right, index);
-        if (sum == PCS_NO_TERM)
-            return false;
         while (i < n && own[i] == left && message[i] == right)
             own[i++] = sum;
     }
-    return true;
 }
 
-/* @return whether there was memory */
-static bool receive_blocks(struct execution *e, int index)
+static void receive_blocks(struct execution *e, int index)
 {
     const struct pcs_schedule_row *row = &e->rows->at[index];
     const int n = row->receive.end - row->receive.first;
     int *own = vector_of(e, row->rank) + row->receive.first;
     int *message = row->source == PCS_NO_ROW ? NULL : e->messages[row->source];
-    bool has_memory = true;
 
     if (!message)
-        return true;
+        return;
     if (row->op == PCOLL_COPY)
         memcpy(own, message, (size_t)n * sizeof *own);
     else
-        has_memory = reduce(e, index, own, message, n);
+        reduce(e, index, own, message, n);
     free(message);
     e->messages[row->source] = NULL;
-    return has_memory;
 }
 
-/* @return whether there was memory */
-static bool execute(struct execution *e)
+static void execute(struct execution *e)
 {
     const struct pcs_schedule_rows *rows = e->rows;
 
     for (int rank = 0; rank < rows->ranks; rank++) {
         for (int block = 0; block < rows->blocks; block++)
             vector_of(e, rank)[block] = rank;
-        if (!send_blocks(e, rank, rows->first[rank]))
-            return false;
+        send_blocks(e, rank, rows->first[rank]);
     }
     for (int i = 0; i < rows->n; i++) {
         const int index = rows->order[i];
-        if (!receive_blocks(e, index) || !send_blocks(e, rows->at[index].rank, index + 1))
-            return false;
+        receive_blocks(e, index);
+        send_blocks(e, rows->at[index].rank, index + 1);
     }
-    return true;
 }
 
 /* ---- faults ---------------------------------------------------------------------------------- */
@@ -100,24 +92,21 @@ static bool receives_block(const struct pcs_schedule_row *row, int block)
 static const struct pcs_schedule_row *find_loss(const struct pcs_schedule_rows *rows, int block,
                                                 int contributor)
 {
-    bool *holds = calloc((size_t)rows->n + 1, sizeof *holds); /* each row's rank, when it begins */
-    const struct pcs_schedule_row *loss = NULL;
+    /* Whether the rank of each row holds the contribution when that row begins. */
+    [[gnu::cleanup(pcs_free)]] bool *holds = PCS_NEW(bool, rows->n + 1);
 
-    if (!holds)
-        return NULL;
     holds[rows->first[contributor]] = rows->first[contributor] < rows->first[contributor + 1];
-    for (int i = 0; i < rows->n && !loss; i++) {
+    for (int i = 0; i < rows->n; i++) {
         const int index = rows->order[i];
         const struct pcs_schedule_row *row = &rows->at[index];
         const bool arrives = receives_block(row, block) && holds[row->source];
         const bool is_replaced = receives_block(row, block) && row->op == PCOLL_COPY;
         if (holds[index] && is_replaced && !arrives)
-            loss = row;
+            return row;
         if (index + 1 < rows->first[row->rank + 1])
             holds[index + 1] = holds[index] || arrives;
     }
-    free(holds);
-    return loss;
+    return NULL;
 }
 
 static int refuse_missing(const struct pcs_schedule_rows *rows, int rank, int block,
@@ -177,18 +166,13 @@ static int check_vectors(struct execution *e)
 
 int pcs_schedule_rows_check_sums(const struct pcs_schedule_rows *rows)
 {
-    struct execution e = {.rows = rows,
-                          .vectors =
-                              calloc((size_t)rows->ranks * (size_t)rows->blocks, sizeof *e.vectors),
-                          .messages = (int **)calloc((size_t)rows->n + 1, sizeof *e.messages)};
-    const bool has_memory =
-        pcs_terms_init(&e.terms, rows->ranks) && e.vectors && e.messages && execute(&e);
-    const int rc = has_memory ? check_vectors(&e) : pcs_error_memory(rows->error, rows->file);
+    [[gnu::cleanup(pcs_free)]] int *vectors = PCS_NEW(int, rows->ranks * rows->blocks);
+    [[gnu::cleanup(pcs_free)]] int **messages = PCS_NEW(int *, rows->n);
+    struct execution e = {.rows = rows, .vectors = vectors, .messages = messages};
 
-    for (int i = 0; e.messages && i < rows->n; i++)
-        free(e.messages[i]);
-    free((void *)e.messages);
-    free(e.vectors);
+    pcs_terms_init(&e.terms, rows->ranks);
+    execute(&e); /* The rows are matched, so each message is received and freed. */
+    const int rc = check_vectors(&e);
     pcs_terms_fini(&e.terms);
     return rc;
 }

@@ -3,27 +3,16 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
-static int append(struct pcs_terms *terms, struct pcs_term term)
-{
-    if (PCS_GROW(terms->at, terms->n) < 0)
-        return PCS_NO_TERM;
-    terms->at[terms->n] = term;
-    return terms->n++;
-}
-
-bool pcs_terms_init(struct pcs_terms *terms, int ranks)
+void pcs_terms_init(struct pcs_terms *terms, int ranks)
 {
     const struct pcs_term contribution = {.left = PCS_NO_TERM, .right = PCS_NO_TERM, .size = 1};
 
     /* A search has at most one entry for each contribution in the two terms that it begins with. */
-    *terms = (struct pcs_terms){.ranks = ranks, .stack = calloc(2 * (size_t)ranks, sizeof(int))};
-    for (int rank = 0; rank < ranks; rank++) {
-        if (append(terms, contribution) == PCS_NO_TERM)
-            return false;
-    }
-    return terms->stack;
+    *terms = (struct pcs_terms){.ranks = ranks, .stack = PCS_NEW(int, 2 * ranks)};
+    for (int rank = 0; rank < ranks; rank++)
+        *PCS_PUSH(terms->at, terms->n) = contribution;
 }
 
 void pcs_terms_fini(struct pcs_terms *terms)
@@ -36,7 +25,9 @@ int pcs_terms_add(struct pcs_terms *terms, int left, int right, int row)
 {
     const int size = MIN(terms->at[left].size + terms->at[right].size, terms->ranks + 1);
 
-    return append(terms, (struct pcs_term){.left = left, .right = right, .row = row, .size = size});
+    *PCS_PUSH(terms->at, terms->n) =
+        (struct pcs_term){.left = left, .right = right, .row = row, .size = size};
+    return terms->n - 1;
 }
 
 /* Visit all parts of a term, of which neither half is larger than a total.

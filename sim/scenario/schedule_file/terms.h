@@ -27,11 +27,10 @@ struct pcs_terms {
     int *stack;
 };
 
-/** @return whether there was memory; release the terms in either case */
-bool pcs_terms_init(struct pcs_terms *terms, int ranks);
+void pcs_terms_init(struct pcs_terms *terms, int ranks);
 void pcs_terms_fini(struct pcs_terms *terms);
 
-/** @return the new sum; PCS_NO_TERM when there is no memory */
+/** @return the new sum  */
 int pcs_terms_add(struct pcs_terms *terms, int left, int right, int row);
 
 /** @return whether @p term holds the contribution of each rank exactly once */

@@ -14,7 +14,6 @@
 struct pcs_data_digest {
     char bytes[PCS_DIGEST_SIZE];  /**< of the files as they are */
     char values[PCS_DIGEST_SIZE]; /**< of what was read from them, however they were saved */
-    bool failed; /**< there was no memory to find all files, so the texts are void */
 };
 
 static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
@@ -22,10 +21,7 @@ static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
     return strcmp(digest->bytes, PCS_NO_DATA) != 0;
 }
 
-#define PCS_DATA_NO_MEMORY (-2)
-
-/** Call @p visit for each data file until it returns nonzero.
- *  @return its last value, or PCS_DATA_NO_MEMORY */
+/** Call @p visit for each data file until it returns nonzero. @return its last value */
 int pcs_data_files_visit(const struct pcs_scenario *scenario,
                          int (*visit)(void *context, const char *path), void *context);
 

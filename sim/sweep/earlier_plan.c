@@ -85,7 +85,7 @@ static bool read_scenarios(struct search *s)
             [[gnu::cleanup(pcs_free)]] char *text = pcs_file_load(
                 pcs_path("%s/runs/%s/" PCS_SCENARIO_YAML, s->folder, run->folder).text, UINT32_MAX,
                 &length);
-            run->scenario = add_scenario(s, text || errno != ENOMEM ? text : pcs_or_exit(nullptr));
+            run->scenario = add_scenario(s, text);
         }
         has_all &= run->scenario >= 0 || !run->has_seed;
     }

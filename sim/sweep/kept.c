@@ -35,13 +35,10 @@ enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *
 
     for (int n = 1;; n++) {
         copy = pcs_path("%s/%.*s-before-%d%s", folder, stem, name, n, name + stem);
-        errno = 0;
         if (lstat(copy.text, &file) < 0)
             break;
         if (pcs_file_has_contents(copy.text, bytes, length))
             return PCS_OK;
-        if (errno == ENOMEM)
-            return PCS_FAIL_MEMORY(error);
     }
     if (pcs_output_files_write(
             &(struct pcs_output){copy.text, put_contents, &contents, original.text}, 1, error) !=

@@ -1,7 +1,5 @@
 #include "sim/sweep/stored_machine.h"
 
-#include <errno.h>
-
 #include "sim/base/csv/csv.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
@@ -16,24 +14,23 @@ static unsigned bit_of(const char *name)
     return machine < PCS_SIMULATORS ? 1U << machine : 0;
 }
 
-/* The user may have edited or deleted the table, so only a lack of memory is an error. */
-static enum pcs_status add_table(const char *folder, unsigned *machines, struct pcs_error *error)
+/* The user may have edited or deleted the table, so nothing in it is an error. */
+static void add_table(const char *folder, unsigned *machines)
 {
     const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
     static const char *const column = "machine";
     FILE *in = pcs_text_open_whole(path.text);
     [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader reader = {};
-    int rc;
+    struct pcs_error ignored;
 
     if (!in)
-        return errno == ENOMEM ? PCS_FAIL_MEMORY(error) : PCS_OK;
-    pcs_csv_reader_init(&reader, in, path.text, &column, 1, error);
+        return;
+    pcs_csv_reader_init(&reader, in, path.text, &column, 1, &ignored);
     reader.separator = 0;
     reader.is_resaved = true;
-    while ((rc = pcs_csv_reader_next(&reader)) > 0)
+    while (pcs_csv_reader_next(&reader) > 0)
         *machines |= bit_of(pcs_csv_reader_field(&reader, 0));
     fclose(in);
-    return rc < 0 && error->failure == PCS_FAILURE_MEMORY ? PCS_FAILED : PCS_OK;
 }
 
 static void add_run(void *machines, const struct pcs_stored_run *run)
@@ -50,9 +47,9 @@ enum pcs_status pcs_stored_machine_find(const char *folder, enum pcs_simulator *
     *machine = PCS_SIMULATORS;
     if (pcs_sweep_unfinished_machine(folder, machine))
         return PCS_OK;
-    enum pcs_status status = add_table(folder, &machines, error);
-    if (status == PCS_OK && machines == 0)
-        status = pcs_sweep_folder_read(folder, add_run, &machines, error);
+    add_table(folder, &machines);
+    const enum pcs_status status =
+        machines ? PCS_OK : pcs_sweep_folder_read(folder, add_run, &machines, error);
     for (enum pcs_simulator one = 0; one < PCS_SIMULATORS; one++) {
         if (machines == 1U << one && one != PCS_ON_BUILT_IN)
             *machine = one;

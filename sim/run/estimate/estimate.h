@@ -49,8 +49,7 @@ enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
 void pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
                                FILE *out);
 
-/** Print bounds of `messages` and `bytes_sent` of the run's summary.
- *  @return 0, or -1 when there is no memory for a rank's schedule */
+/** Print bounds of `messages` and `bytes_sent` of the run's summary. */
 void pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
 
 #endif

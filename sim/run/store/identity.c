@@ -53,8 +53,6 @@ void pcs_policy_identify(const struct pcs_scenario *scenario, struct pcs_policy_
     struct pcs_scenario without_file = *scenario;
     without_file.policy_file = NULL;
     const struct pcs_data_digest data = pcs_data_digest(&without_file);
-    if (data.failed)
-        pcs_exit_without_memory();
     memcpy(identity->other_data, data.bytes, sizeof identity->other_data);
     pcs_content_id(&without_file, &data, identity->other_id);
 }

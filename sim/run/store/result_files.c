@@ -99,8 +99,7 @@ int pcs_result_files_check_inputs(const char *folder, const struct pcs_scenario 
 
     if (path && check_input(&check, path) < 0 && (has_overrides || !is_unedited(target.text, path)))
         return -1;
-    const int rc = pcs_data_files_visit(scenario, check_input, &check);
-    return rc == PCS_DATA_NO_MEMORY ? pcs_error_memory(error, NULL) : rc;
+    return pcs_data_files_visit(scenario, check_input, &check);
 }
 
 struct move {

@@ -30,7 +30,7 @@ struct pcs_terms {
 void pcs_terms_init(struct pcs_terms *terms, int ranks);
 void pcs_terms_fini(struct pcs_terms *terms);
 
-/** @return the new sum  */
+/** @return the new sum */
 int pcs_terms_add(struct pcs_terms *terms, int left, int right, int row);
 
 /** @return whether @p term holds the contribution of each rank exactly once */

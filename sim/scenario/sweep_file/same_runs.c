@@ -66,17 +66,16 @@ static int find_id(const struct pcs_sweep *sweep, uint64_t index, char id[PCS_RU
 static int compare_one(const struct pcs_sweep *sweep, const struct pcs_sweep *copy, uint64_t index,
                        struct pcs_dictionary *seen, struct pcs_error *error)
 {
-    char id[PCS_RUN_ID_LENGTH + 1], copy_id[PCS_RUN_ID_LENGTH + 1] = "";
+    char id[PCS_RUN_ID_LENGTH + 1], copy_id[PCS_RUN_ID_LENGTH + 1];
     const bool is_excluded = pcs_sweep_is_excluded(sweep, index);
 
     if (is_excluded != pcs_sweep_is_excluded(copy, index))
         return pcs_error_set(error, OTHER_RUNS);
     if (is_excluded || !is_new(sweep, index, seen))
         return 0;
-    if (find_id(sweep, index, id, error) < 0 ||
-        (find_id(copy, index, copy_id, error) < 0 && error->failure == PCS_FAILURE_MEMORY))
+    if (find_id(sweep, index, id, error) < 0)
         return -1;
-    if (strcmp(id, copy_id) == 0)
+    if (find_id(copy, index, copy_id, error) == 0 && strcmp(id, copy_id) == 0)
         return 0;
     return pcs_error_set(
         error, "%s",

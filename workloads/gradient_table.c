@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/allocate.h"
 
@@ -69,7 +70,7 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
     static const char *const names[COLUMNS] = {"step", "rank", "index", "value"};
     const unsigned whole_columns = 1U << STEP | 1U << RANK | 1U << INDEX;
     [[gnu::cleanup(pcs_sheet_fini)]] struct pcs_sheet sheet = {.file = path, .error = error};
-    FILE *in = pcs_text_open(path);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(path);
     int columns[COLUMNS];
 
     if (!in)
@@ -79,7 +80,6 @@ static int read_rows(const char *path, uint64_t elements, struct rows *rows,
         rc = pcs_sheet_find_columns(&sheet, names, COLUMNS, COLUMNS, whole_columns, columns);
     while (rc == 0 && rows->n < sheet.rows)
         rc = add_row(&sheet, columns, elements, rows);
-    fclose(in);
     return rc;
 }
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "platforms/benchmark/benchmark.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 
@@ -20,27 +21,25 @@ bool pcs_benchmark_is_file(const char *path)
     /* A spec file may quote a benchmark in its comments. */
     if (extension && (strcmp(extension, ".yaml") == 0 || strcmp(extension, ".yml") == 0))
         return false;
-    FILE *in = pcs_path_is_file(path) ? pcs_text_open(path) : NULL;
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in =
+        pcs_path_is_file(path) ? pcs_text_open(path) : NULL;
     if (!in)
         return false;
     while (!is_found && fgets(line, sizeof line, in)) {
         for (size_t i = 0; i < countof(marks); i++)
             is_found = is_found || strstr(line, marks[i]);
     }
-    is_found = is_found || (ferror(in) && errno == EBADMSG);
-    fclose(in);
-    return is_found;
+    return is_found || (ferror(in) && errno == EBADMSG);
 }
 
 int pcs_benchmark_load(const char *path, struct pcs_benchmark_job job,
                        struct pcs_benchmark *benchmark, struct pcs_benchmark_fit *fit,
                        struct pcs_error *error)
 {
-    FILE *in = pcs_text_open(path);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(path);
 
     if (!in)
         return pcs_error_system(error, errno, "%s: cannot read", path);
     const int rc = pcs_benchmark_read(in, path, job, benchmark, error);
-    fclose(in);
     return rc < 0 || !fit ? rc : pcs_benchmark_fit(benchmark, fit, error);
 }

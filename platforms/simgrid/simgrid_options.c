@@ -73,13 +73,11 @@ bool pcs_simgrid_options_add(struct pcs_words *options, const char *text)
 
 char *pcs_simgrid_options_join(const struct pcs_words *options)
 {
-    struct pcs_string text = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string text = {};
 
     for (int i = 0; i < options->items_n; i++)
         pcs_string_add(&text, "%s%s", i ? " " : "", options->items[i]);
-    char *joined = pcs_text_copy(pcs_string_text(&text));
-    pcs_string_fini(&text);
-    return joined;
+    return pcs_text_copy(pcs_string_text(&text));
 }
 
 /* ---- options that change times --------------------------------------------------------------- */
@@ -147,30 +145,26 @@ static bool is_redundant(const char *option, const struct pcs_words *config)
 char *pcs_simgrid_options_join_effective(const struct pcs_words *options,
                                          const struct pcs_words *config)
 {
-    struct pcs_words effective = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words effective = {};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!is_exempt(options->items[i]) && !is_redundant(options->items[i], config))
             pcs_words_add(&effective, "%s", options->items[i]);
     }
-    char *text = pcs_simgrid_options_join(&effective);
-    pcs_words_fini(&effective);
-    return text;
+    return pcs_simgrid_options_join(&effective);
 }
 
 char *pcs_simgrid_options_join_stored(const struct pcs_words *options,
                                       const struct pcs_words *config)
 {
-    struct pcs_words others = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words others = {};
 
     for (int i = 0; i < options->items_n; i++) {
         if (!value_if_named(options->items[i], "smpi/simulate-computation") &&
             !value_if_named(options->items[i], "smpi/allreduce"))
             pcs_words_add(&others, "%s", options->items[i]);
     }
-    char *text = pcs_simgrid_options_join_effective(&others, config);
-    pcs_words_fini(&others);
-    return text;
+    return pcs_simgrid_options_join_effective(&others, config);
 }
 
 /* ---- the settings of a platform file --------------------------------------------------------- */

@@ -3,10 +3,11 @@
 #include <malloc.h>
 #include <math.h>
 #include <pthread.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/resource.h>
 #include <unistd.h>
+
+#include "sim/base/system/path.h"
 
 /* A thread's arena in glibc grows by 64 MiB, and briefly maps twice as much to align them. */
 #define ARENA_BYTES (128 * 0x1p20)
@@ -18,16 +19,13 @@ enum statm_field { STATM_SIZE = 0, STATM_DATA = 5 };
 /* @return INFINITY if it is not known */
 static double used_bytes(enum statm_field field)
 {
-    char line[256];
+    char line[256], *next = line;
     double pages = INFINITY;
-    FILE *in = fopen("/proc/self/statm", "re");
 
-    if (!in)
+    if (!pcs_path_read_start("/proc/self/statm", line, sizeof line))
         return INFINITY;
-    char *next = fgets(line, sizeof line, in);
-    for (int i = 0; next && i <= (int)field; i++)
+    for (int i = 0; i <= (int)field; i++)
         pages = (double)strtoull(next, &next, 10);
-    fclose(in);
     return pages * (double)sysconf(_SC_PAGESIZE);
 }
 

@@ -71,13 +71,12 @@ static void add_import(struct search *search, const char *path, const char *text
 
 static void search_file(struct search *search, const regex_t *import, const char *path)
 {
-    char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){});
+    [[gnu::cleanup(pcs_free)]] char *text = pcs_file_load(path, SCRIPT_BYTES_MAX, &(size_t){});
     regmatch_t groups[GROUPS];
 
     for (const char *at = text; at && regexec(import, at, GROUPS, groups, 0) == 0;
          at += groups[0].rm_eo)
         add_import(search, path, at, groups);
-    free(text);
 }
 
 /* An installer leaves NAME-VERSION.dist-info or .egg-info beside the packages. */

@@ -2,13 +2,13 @@
 
 #include <errno.h>
 #include <stdcountof.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include <sha2.h>
 
 #include "sim/base/system/file.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/memory_stream.h"
 
 struct contents {
@@ -66,14 +66,11 @@ enum pcs_status pcs_keep_printed(const char *folder, const char *name, pcs_print
                                  const void *context, const struct pcs_notices *notices,
                                  struct pcs_error *error)
 {
-    char *text = NULL;
+    [[gnu::cleanup(pcs_free)]] char *text = NULL;
     size_t length = 0;
-    enum pcs_status status = print_to_memory(&text, &length, name, print, context, error);
+    const enum pcs_status status = print_to_memory(&text, &length, name, print, context, error);
 
-    if (status == PCS_OK)
-        status = pcs_keep_text(folder, name, text, length, notices, error);
-    free(text);
-    return status;
+    return status == PCS_OK ? pcs_keep_text(folder, name, text, length, notices, error) : status;
 }
 
 enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *source,
@@ -81,7 +78,7 @@ enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *
 {
     const struct pcs_file_path path = pcs_path("%s/%s", folder, source);
     struct stat file;
-    char *text;
+    [[gnu::cleanup(pcs_free)]] char *text = NULL;
     size_t length;
 
     if (stat(path.text, &file) < 0 ? errno == ENOENT : file.st_size == 0)
@@ -89,9 +86,7 @@ enum pcs_status pcs_keep_file(const char *folder, const char *name, const char *
     if (pcs_file_read(&(struct pcs_source){.name = path.text}, SIZE_MAX / 4, &text, &length,
                       error) < 0)
         return PCS_FAILED;
-    const enum pcs_status status = pcs_keep_text(folder, name, text, length, notices, error);
-    free(text);
-    return status;
+    return pcs_keep_text(folder, name, text, length, notices, error);
 }
 
 enum pcs_status pcs_replace_table(const char *folder, const char *name, pcs_print_function *print,
@@ -104,7 +99,7 @@ enum pcs_status pcs_replace_table(const char *folder, const char *name, pcs_prin
     char hash[SHA256_DIGEST_STRING_LENGTH];
     const bool is_ours =
         SHA256File(path.text, hash) && pcs_file_has_contents(record.text, hash, strlen(hash));
-    char *text = NULL;
+    [[gnu::cleanup(pcs_free)]] char *text = NULL;
     size_t length = 0;
     enum pcs_status status = print_to_memory(&text, &length, name, print, context, error);
     const bool is_same = status == PCS_OK && pcs_file_has_contents(path.text, text, length);
@@ -116,6 +111,5 @@ enum pcs_status pcs_replace_table(const char *folder, const char *name, pcs_prin
                                          {record.text, pcs_output_print_text, hash, NULL}};
     if (status == PCS_OK && !(is_same && pcs_path_is_file(record.text)))
         status = pcs_output_files_write(outputs, countof(outputs), error);
-    free(text);
     return status;
 }

@@ -1,6 +1,7 @@
 #include "sim/sweep/stored_machine.h"
 
 #include "sim/base/csv/csv.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/run/store/stored_run.h"
@@ -19,7 +20,7 @@ static void add_table(const char *folder, unsigned *machines)
 {
     const struct pcs_file_path path = pcs_path("%s/results.csv", folder);
     static const char *const column = "machine";
-    FILE *in = pcs_text_open_whole(path.text);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open_whole(path.text);
     [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader reader = {};
     struct pcs_error ignored;
 
@@ -30,7 +31,6 @@ static void add_table(const char *folder, unsigned *machines)
     reader.is_resaved = true;
     while (pcs_csv_reader_next(&reader) > 0)
         *machines |= bit_of(pcs_csv_reader_field(&reader, 0));
-    fclose(in);
 }
 
 static void add_run(void *machines, const struct pcs_stored_run *run)

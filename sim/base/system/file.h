@@ -13,7 +13,14 @@
  *  @return its @p length bytes and a zero, to free(); or NULL with errno, which is not ENOMEM */
 char *pcs_file_load(const char *path, size_t bytes_max, size_t *length);
 
-/** The same from a stream, which is closed. If it is NULL, errno is kept. */
+/** Close an input unless it is NULL, as in [[gnu::cleanup(pcs_stream_close)]] FILE *in. */
+static inline void pcs_stream_close(FILE **in)
+{
+    if (*in)
+        fclose(*in);
+}
+
+/** As pcs_file_load() from a stream, which is closed. If it is NULL, errno is kept. */
 char *pcs_stream_load(FILE *file, size_t bytes_max, size_t *length);
 
 /**

@@ -219,14 +219,13 @@ static void add_to_title(const char *names, const char *values, struct pcs_strin
 
 static void print_title(const struct layout *layout, int row, FILE *out)
 {
-    struct pcs_string title = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string title = {};
 
     for (int c = 0; c < layout->table->left_n; c++) {
         if (layout->columns[c].is_title)
             add_to_title(text_at(layout, HEADINGS, c), text_at(layout, row, c), &title);
     }
     pcs_wrap_paragraph(pcs_string_text(&title), (struct pcs_wrap){.width = layout->width}, out);
-    pcs_string_fini(&title);
 }
 
 static int count_lines(const char *text, int width)

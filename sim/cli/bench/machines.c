@@ -48,29 +48,24 @@ static int load(struct trial *t, int bytes)
     snprintf(texts[2], sizeof texts[2], "collective.kind=%s", row->kind);
     snprintf(texts[3], sizeof texts[3], "collective.bytes=%d", bytes);
     snprintf(texts[4], sizeof texts[4], "steps=%d", row->start == t->program ? 1 : t->of->rounds);
-    char *file = pcs_data_file(PCS_SCENARIOS "/bench.yaml");
-    const int rc = file ? pcs_scenario_load(file, overrides, 5, &t->scenario, &t->session->error)
-                        : pcs_error_set(&t->session->error, "the scenario bench.yaml is missing");
-    free(file);
-    return rc;
+    [[gnu::cleanup(pcs_free)]] char *file = pcs_data_file(PCS_SCENARIOS "/bench.yaml");
+    return file ? pcs_scenario_load(file, overrides, 5, &t->scenario, &t->session->error)
+                : pcs_error_set(&t->session->error, "the scenario bench.yaml is missing");
 }
 
 /* @param program  its path, which is released here */
 static int run_smpirun(struct trial *t, char *program, const char *arguments)
 {
-    char *line = pcs_smpirun_line(&t->scenario, program, arguments);
+    [[gnu::cleanup(pcs_free)]] char *line = pcs_smpirun_line(&t->scenario, program, arguments);
     const char *options = line ? strstr(line, " -np ") : NULL;
     const char *wrapper = t->is_counted ? " -wrapper 'valgrind --tool=callgrind'" : "";
-    char *wrapped =
+    [[gnu::cleanup(pcs_free)]] char *wrapped =
         options ? pcs_text_format("%.*s%s%s", (int)(options - line), line, wrapper, options) : NULL;
-    free(line);
     if (!wrapped)
         return pcs_error_set(&t->session->error, "cannot find the program for smpirun");
     /* smpirun takes blanks in TMPDIR for ends of words; nothing is put there. */
     const char *const argv[] = {"env", "-u", "TMPDIR", "sh", "-c", wrapped, NULL};
-    const int rc = pcs_timing_add(&t->of->timings[t->program], t->session, argv, t->stop);
-    free(wrapped);
-    return rc;
+    return pcs_timing_add(&t->of->timings[t->program], t->session, argv, t->stop);
 }
 
 static int run_program(struct trial *t)

@@ -82,7 +82,7 @@ int pcs_platform_check_benchmark(const struct pcs_benchmark_fit *fit, int ranks,
 {
     const struct pcs_benchmark *b = fit->benchmark;
     char of_job[PCS_BENCHMARK_PLATFORM_SIZE] = "";
-    struct pcs_benchmark_ranges ranges;
+    [[gnu::cleanup(pcs_benchmark_ranges_fini)]] struct pcs_benchmark_ranges ranges = {};
     struct pcs_error error;
     int rc = pcs_benchmark_ranges_find(&ranges, fit, &error);
 
@@ -92,16 +92,15 @@ int pcs_platform_check_benchmark(const struct pcs_benchmark_fit *fit, int ranks,
         rc == 0 && ranks == b->job.ranks ? pcs_benchmark_ranges_usual(&ranges, b) : NULL;
     if (rc == 0 && !usual)
         rc = pcs_benchmark_usual_platform(fit, ranks, of_job, &error);
-    if (rc == 0) {
-        const double worst = find_worst_miss(&ranges, b);
-        pcs_platform_warn_of_one_node(b);
-        print_summary(fit, worst);
-        print_platforms(&ranges, b, ranks, usual, of_job);
-        print_table(&ranges, b);
-        printf("\nworst: %+.1f %%. The model was fitted to these sizes.\n", 100 * worst);
-    } else {
+    if (rc != 0) {
         fprintf(stderr, "pcollsim platform: %s\n", error.text);
+        return PCS_EXIT_FAILED;
     }
-    pcs_benchmark_ranges_fini(&ranges);
-    return rc == 0 ? PCS_EXIT_GOOD : PCS_EXIT_FAILED;
+    const double worst = find_worst_miss(&ranges, b);
+    pcs_platform_warn_of_one_node(b);
+    print_summary(fit, worst);
+    print_platforms(&ranges, b, ranks, usual, of_job);
+    print_table(&ranges, b);
+    printf("\nworst: %+.1f %%. The model was fitted to these sizes.\n", 100 * worst);
+    return PCS_EXIT_GOOD;
 }

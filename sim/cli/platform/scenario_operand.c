@@ -1,9 +1,9 @@
 #include "sim/cli/platform/scenario_operand.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/version/installed.h"
 #include "sim/cli/data_files.h"
 #include "sim/cli/option_values.h"
@@ -16,29 +16,25 @@
    of these keys. */
 static bool is_scenario_file(const char *path, bool if_unreadable)
 {
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
     struct pcs_error ignored; /* It is reported when the file is loaded. */
 
     if (!pcs_path_is_file(path)) /* A pipe can be read only once. */
         return if_unreadable;
     const struct pcs_node *root = pcs_document_read(&document, path, &ignored);
-    bool is_scenario = if_unreadable && pcs_cluster_has_spec_extension(path);
-    if (root)
-        is_scenario = root->kind == PCS_NODE_MAPPING &&
-                      (pcs_node_at(root, "collective") || pcs_node_at(root, "ranks") ||
-                       pcs_node_at(root, "scenario"));
-    pcs_document_fini(&document);
-    return is_scenario;
+    if (!root)
+        return if_unreadable && pcs_cluster_has_spec_extension(path);
+    return root->kind == PCS_NODE_MAPPING &&
+           (pcs_node_at(root, "collective") || pcs_node_at(root, "ranks") ||
+            pcs_node_at(root, "scenario"));
 }
 
 static bool may_name_cluster(const char *word)
 {
-    char *name = pcs_cluster_name(word), *preset = pcs_cluster_preset_file(word);
-    const bool may_name = strcmp(pcs_cluster_key(name), "model") == 0 || pcs_path_is_file(preset);
+    [[gnu::cleanup(pcs_free)]] char *name = pcs_cluster_name(word),
+                                    *preset = pcs_cluster_preset_file(word);
 
-    free(name);
-    free(preset);
-    return may_name;
+    return strcmp(pcs_cluster_key(name), "model") == 0 || pcs_path_is_file(preset);
 }
 
 bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
@@ -52,17 +48,16 @@ bool pcs_platform_operand_is_scenario(const char *operand, bool if_unreadable)
     }
     if (strpbrk(operand, "./")) /* A bare word may be a model, whatever files there are. */
         return is_scenario_file(operand, if_unreadable);
-    char *shipped = pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);
-    const bool is_shipped = shipped && pcs_path_is_file(shipped);
-    free(shipped);
-    return is_shipped;
+    [[gnu::cleanup(pcs_free)]] char *shipped =
+        pcs_installed_data(pcs_path(PCS_SCENARIOS "/%s.yaml", operand).text);
+    return shipped && pcs_path_is_file(shipped);
 }
 
 static int load(const char *path, const char *ranks, const struct pcs_option_list *set,
                 struct pcs_scenario *scenario)
 {
     struct pcs_error error;
-    struct pcs_words overrides = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words overrides = {};
     bool is_sweep = false;
 
     if (ranks)
@@ -70,7 +65,6 @@ static int load(const char *path, const char *ranks, const struct pcs_option_lis
     pcs_override_options(NULL, set, &overrides);
     const int rc = pcs_sweep_load_base(path, (const char *const *)overrides.items,
                                        overrides.items_n, false, scenario, &is_sweep, &error);
-    pcs_words_fini(&overrides);
     if (rc < 0)
         fprintf(stderr, "%s\n", error.text);
     else if (is_sweep)
@@ -86,11 +80,9 @@ static int load(const char *path, const char *ranks, const struct pcs_option_lis
 int pcs_platform_operand_load(const char *operand, const char *ranks,
                               const struct pcs_option_list *set, struct pcs_scenario *scenario)
 {
-    char *path = pcs_input_file(PCS_SCENARIOS, operand);
-    const int rc = path ? load(path, ranks, set, scenario) : -1;
+    [[gnu::cleanup(pcs_free)]] char *path = pcs_input_file(PCS_SCENARIOS, operand);
 
-    free(path);
-    return rc;
+    return path ? load(path, ranks, set, scenario) : -1;
 }
 
 int pcs_platform_operand_check_export(const char *operand, const struct pcs_scenario *scenario)

@@ -1,10 +1,10 @@
 #include "sim/run/launch/options_refusal.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "sim/base/system/path.h"
+#include "sim/base/text/allocate.h"
 #include "sim/base/text/shell_word.h"
 #include "sim/base/text/terminal.h"
 #include "sim/base/version/result_names.h"
@@ -30,12 +30,11 @@ enum pcs_status pcs_refuse_simgrid_options(const struct pcs_scenario *scenario,
 
     if (!pcs_simgrid_options_need_passing(scenario))
         return PCS_OK;
-    char *line = line_of(scenario);
+    [[gnu::cleanup(pcs_free)]] char *line = line_of(scenario);
     pcs_error_set(error, REFUSAL WITH_DRY_RUN, scenario->simgrid_options.origin);
     if (line && strlen(error->text) + strlen(lead) + strlen(line) < sizeof error->text)
         pcs_error_set(error, REFUSAL WITH_DRY_RUN "%s%s", scenario->simgrid_options.origin, lead,
                       line);
-    free(line);
     return PCS_BAD_INPUT;
 }
 
@@ -55,7 +54,8 @@ void pcs_print_simgrid_options_refusal(const struct pcs_scenario *scenario, cons
                                        FILE *out)
 {
     const struct pcs_file_path folder = pcs_path_directory(path ? path : ".");
-    char *line = line_of(scenario), *directory = pcs_shell_word(folder.text);
+    [[gnu::cleanup(pcs_free)]] char *line = line_of(scenario),
+                                    *directory = pcs_shell_word(folder.text);
 
     fprintf(out, REFUSAL, scenario->simgrid_options.origin);
     if (!line) {
@@ -67,6 +67,4 @@ void pcs_print_simgrid_options_refusal(const struct pcs_scenario *scenario, cons
         fputs(WITH_DRY_RUN ". Check the options in this line, and run it in DIR:\n", out);
         pcs_terminal_print_verbatim(out, "%s\n", line);
     }
-    free(directory);
-    free(line);
 }

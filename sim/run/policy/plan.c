@@ -13,6 +13,7 @@
 #include "sim/base/csv/cell.h"
 #include "sim/base/csv/csv.h"
 #include "sim/base/csv/unread_columns.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/allocate.h"
@@ -175,12 +176,9 @@ void pcs_policy_plan_warn(const char *path, const struct pcs_notices *notices)
 
     if (!pcs_policy_is_plan(path))
         return;
-    FILE *in = pcs_text_open(path);
-    if (!in)
-        return;
-    if (begin_reading(&csv, in, path, &error) == 0)
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(path);
+    if (in && begin_reading(&csv, in, path, &error) == 0)
         warn_of_unread(&csv, notices);
-    fclose(in);
 }
 
 static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s, FILE *in,
@@ -197,7 +195,7 @@ static int read_rows(struct pcs_policy_plan *plan, const struct pcs_scenario *s,
 struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario,
                                              struct pcs_error *error)
 {
-    FILE *in = pcs_text_open(scenario->policy_file);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(scenario->policy_file);
 
     if (!in) {
         pcs_error_system(error, errno, "%s", scenario->policy_file);
@@ -205,12 +203,10 @@ struct pcs_policy_plan *pcs_policy_plan_read(const struct pcs_scenario *scenario
     }
     struct pcs_policy_plan *plan = PCS_NEW(struct pcs_policy_plan, 1);
     plan->file = scenario->policy_file;
-    if (read_rows(plan, scenario, in, error) < 0) {
-        pcs_policy_plan_destroy(plan);
-        plan = NULL;
-    }
-    fclose(in);
-    return plan;
+    if (read_rows(plan, scenario, in, error) == 0)
+        return plan;
+    pcs_policy_plan_destroy(plan);
+    return NULL;
 }
 
 void pcs_policy_plan_destroy(struct pcs_policy_plan *plan)

@@ -73,13 +73,13 @@ enum pcs_status pcs_policy_source_find(struct pcs_policy_source *source, const c
     if (!name)
         return PCS_OK;
     const char *fault = find_fault(name), *slash = strrchr(name, '/');
-    char *directory = fault ? NULL : pcs_path_absolute(pcs_path_directory(name).text);
+    [[gnu::cleanup(pcs_free)]] char *directory =
+        fault ? NULL : pcs_path_absolute(pcs_path_directory(name).text);
     if (!directory)
         return PCS_REFUSE(error, "%s%s: %s", option ? "--policy " : PCS_POLICY_VARIABLE "=", name,
                           fault ? fault : strerror(errno));
     /* A link keeps its own name, which says whether it is a table. */
     source->file = pcs_path("%s/%s", directory[1] ? directory : "", slash ? slash + 1 : name);
-    free(directory);
     offer_python_package(python);
     return pcs_policy_timeout(&timeout_s, error) < 0 ? PCS_BAD_INPUT : PCS_OK;
 }

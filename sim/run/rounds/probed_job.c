@@ -45,13 +45,12 @@ double pcs_rounds_allreduce_s(const struct pcs_scenario *scenario)
 {
     if (scenario->platform.model == PCS_PLATFORM_FILE)
         return NAN;
-    struct pcs_probed_job job = pcs_probed_job_make(scenario);
+    [[gnu::cleanup(pcs_probed_job_fini)]] struct pcs_probed_job job = pcs_probed_job_make(scenario);
     job.scenario.collective.buckets = 1;
     job.scenario.collective.bucket_bytes = 0;
     job.scenario.collective.table = NULL;
     const struct pcs_exchange exchange = pcs_probed_job_exchange(&job, 0);
     struct pcs_walk walk;
     const bool is_known = job.places && pcs_exchange_walk(&exchange, &walk);
-    pcs_probed_job_fini(&job);
     return is_known ? walk.total_s : (double)NAN;
 }

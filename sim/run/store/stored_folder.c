@@ -10,6 +10,7 @@
 #include "analysis/results/saved_table.h"
 #include "analysis/summary.h"
 #include "sim/base/csv/csv_cell.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/allocate.h"
@@ -58,16 +59,13 @@ static char *read_summary(const char *path)
     struct pcs_column columns[PCS_SUMMARY_COLUMNS + 1];
     [[gnu::cleanup(pcs_csv_reader_fini)]] struct pcs_csv_reader csv = {};
     struct pcs_error ignored;
-    FILE *in = pcs_text_open_whole(path);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open_whole(path);
 
     if (!in)
         return NULL;
     pcs_summary_columns(true, columns);
     pcs_rows_reader_init(&csv, in, path, columns, &ignored);
-    char *row =
-        read_row(&csv, columns) && pcs_text_skip_rest(in) ? join_fields(&csv, columns) : NULL;
-    fclose(in);
-    return row;
+    return read_row(&csv, columns) && pcs_text_skip_rest(in) ? join_fields(&csv, columns) : NULL;
 }
 
 struct reader {

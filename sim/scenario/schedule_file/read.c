@@ -9,6 +9,7 @@
 #include <sys/param.h>
 
 #include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/stream.h"
 #include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
@@ -190,14 +191,13 @@ int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
         return pcs_schedule_rows_refuse(rows, 0,
                                         "%d ranks are too many for a table; expected at most %d",
                                         rows->ranks, PCS_SCHEDULE_RANKS_MAX);
-    FILE *in = pcs_text_open(rows->file);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(rows->file);
     if (!in)
         return pcs_error_system(rows->error, errno, "%s", rows->file);
     rows->blocks = 1;
     const bool is_read =
         pcs_sheet_read(&r.sheet, in) == 0 && read_rows(&r) == 0 && check_size(&r) == 0;
     pcs_sheet_fini(&r.sheet);
-    fclose(in);
     rows->ranks = r.greatest_rank + 1;
     if (is_read)
         group_by_rank(rows);

@@ -60,10 +60,8 @@ static const char *find_value(struct pcs_sweep_audit *audit, struct pcs_combinat
     keep_written_keys(ran, axis->expanded);
     if (pcs_node_equals(ran, axis->expanded))
         return written;
-    char *text = pcs_sweep_value_text(ran);
-    const char *kept = keep_text(audit, text);
-    free(text);
-    return kept;
+    [[gnu::cleanup(pcs_free)]] char *text = pcs_sweep_value_text(ran);
+    return keep_text(audit, text);
 }
 
 /** @return the record of one value of an axis */

@@ -98,10 +98,9 @@ void pcs_file_names_rebase(struct pcs_document *document, struct pcs_node *root,
                            const char *directory)
 {
     struct rebasing r = {.document = document, .directory = directory};
-    char *shipped = pcs_installed_data("workloads");
+    [[gnu::cleanup(pcs_free)]] char *shipped = pcs_installed_data("workloads");
 
     if (!shipped || !realpath(shipped, r.shipped.text))
         *r.shipped.text = '\0';
-    free(shipped);
     rebase_below(&r, root, "");
 }

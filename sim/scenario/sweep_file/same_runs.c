@@ -36,7 +36,7 @@ static bool meets_option(const struct pcs_sweep *sweep, int axis)
 static bool is_new(const struct pcs_sweep *sweep, uint64_t index, struct pcs_dictionary *seen)
 {
     const int seen_n = seen->n;
-    struct pcs_string together = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string together = {};
 
     pcs_string_add(&together, "with options:");
     for (int axis = 0; axis < sweep->axes_n; axis++) {
@@ -47,19 +47,17 @@ static bool is_new(const struct pcs_sweep *sweep, uint64_t index, struct pcs_dic
             pcs_string_add(&together, " %d", number);
     }
     pcs_dictionary_add_text(seen, pcs_string_text(&together));
-    pcs_string_fini(&together);
     return seen->n > seen_n || index / sweep->repeat < ALWAYS_LOADED;
 }
 
 static int find_id(const struct pcs_sweep *sweep, uint64_t index, char id[PCS_RUN_ID_LENGTH + 1],
                    struct pcs_error *error)
 {
-    struct pcs_scenario scenario;
+    [[gnu::cleanup(pcs_scenario_fini)]] struct pcs_scenario scenario = {};
 
     if (pcs_sweep_scenario(sweep, index, &scenario, error) < 0)
         return -1;
     pcs_scenario_run_id(&scenario, id);
-    pcs_scenario_fini(&scenario);
     return 0;
 }
 
@@ -101,7 +99,7 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
                              .author = pcs_sweep_has_former_meanings(sweep)
                                            ? PCS_SWEEP_OF_RELEASE_1
                                            : PCS_SWEEP_OF_RELEASE_2};
-    struct pcs_dictionary seen = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary seen = {};
 
     if (strlen(text) > PCS_YAML_BYTES_MAX)
         return pcs_error_set(error, "a single file would be too large to read");
@@ -111,7 +109,6 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
     int rc = root ? pcs_sweep_read_tree(&copy, root, error) : -1;
     for (uint64_t index = 0; rc == 0 && index < sweep->count; index += sweep->repeat)
         rc = compare_one(sweep, &copy, index, &seen, error);
-    pcs_dictionary_fini(&seen);
     copy.cache = NULL; /* It was borrowed. */
     pcs_sweep_fini(&copy);
     return rc;

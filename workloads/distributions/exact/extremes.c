@@ -190,11 +190,10 @@ static struct pcs_extremes by_integration(const struct pcs_delay_spec *spec, int
     struct pcs_extremes extremes;
 
     find_classes(&integral, spec, (struct pcs_draw_context){.ranks = ranks, .work_s = work_s});
-    struct pcs_mixture ends = find_ends(&integral);
+    [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture ends = find_ends(&integral);
     extremes.max = integrate(&integral, &ends, true);
     extremes.min = integrate(&integral, &ends, false);
     extremes.lacks_memory = integral.lacks_memory;
-    pcs_mixture_fini(&ends);
     for (int i = 0; i < integral.classes_n; i++)
         pcs_mixture_fini(&integral.classes[i].mixture);
     free(integral.classes);

@@ -183,15 +183,15 @@ static void add_composite(struct pcs_mixture *mixture, const struct pcs_delay_sp
         pcs_mixture_add_point(mixture, 0, 1 - probability);
     if (probability == 0)
         return;
-    struct pcs_mixture sum = pcs_marginal_of_rank(&spec->of[0], context);
+    [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture sum =
+        pcs_marginal_of_rank(&spec->of[0], context);
     for (int i = 1; i < spec->of_n; i++) {
-        struct pcs_mixture previous = sum, term = pcs_marginal_of_rank(&spec->of[i], context);
+        [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture previous = sum,
+                                                              term = pcs_marginal_of_rank(
+                                                                  &spec->of[i], context);
         sum = pcs_mixture_convolve(&previous, &term);
-        pcs_mixture_fini(&previous);
-        pcs_mixture_fini(&term);
     }
     pcs_mixture_add(mixture, &sum, 0, factor_of(spec), probability);
-    pcs_mixture_fini(&sum);
 }
 
 struct pcs_mixture pcs_marginal_of_rank(const struct pcs_delay_spec *spec,
@@ -220,10 +220,10 @@ static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
     if (selects_steps(spec))
         return (struct pcs_moments){NAN, NAN};
     if (spec->of_n == 0) {
-        struct pcs_mixture mixture = pcs_marginal_of_rank(spec, context);
+        [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture mixture =
+            pcs_marginal_of_rank(spec, context);
         sum = pcs_mixture_moments(&mixture);
         *lacks_memory |= mixture.lacks_memory;
-        pcs_mixture_fini(&mixture);
     }
     for (int i = 0; i < spec->of_n; i++) {
         const struct pcs_moments term = moments_of_rank(&spec->of[i], context, lacks_memory);
@@ -263,9 +263,9 @@ struct pcs_mixture pcs_marginal(const struct pcs_delay_spec *spec, int ranks, do
     struct pcs_mixture mixture = {.is_unknown = n == 0};
 
     for (; context.rank < n && !mixture.is_unknown; context.rank++) {
-        struct pcs_mixture of_rank = pcs_marginal_of_rank(spec, &context);
+        [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture of_rank =
+            pcs_marginal_of_rank(spec, &context);
         pcs_mixture_add(&mixture, &of_rank, 0, 1, 1.0 / n);
-        pcs_mixture_fini(&of_rank);
     }
     pcs_mixture_finish(&mixture);
     return mixture;
@@ -277,7 +277,8 @@ struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int r
 {
     const int n = distinct_ranks(spec, ranks);
     struct pcs_draw_context context = {.ranks = ranks, .work_s = work_s};
-    struct pcs_mixture means = {.is_unknown = n == 0 || disturbs_noise(spec)};
+    [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture means = {
+        .is_unknown = n == 0 || disturbs_noise(spec)};
     double within = 0;
 
     for (; context.rank < n && !means.is_unknown; context.rank++) {
@@ -289,6 +290,5 @@ struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int r
     pcs_mixture_finish(&means);
     const struct pcs_moments between = pcs_mixture_moments(&means);
     *lacks_memory |= means.lacks_memory;
-    pcs_mixture_fini(&means);
     return (struct pcs_moments){between.mean, within + between.variance};
 }

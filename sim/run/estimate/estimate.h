@@ -31,6 +31,9 @@ double pcs_estimate_rounds_state(const struct pcs_scenario *scenario);
 /** @return the bytes that pcs_rounds_calibrate() needs */
 double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario);
 
+/** @return whether @p scale, which is 2 or more, is accepted and hardly changes the result */
+bool pcs_estimate_may_advise_scale(const struct pcs_scenario *scenario, int scale);
+
 struct pcs_scale_advice {
     char text[40];
 };

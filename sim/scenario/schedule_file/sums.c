@@ -4,16 +4,147 @@
  *
  * Only the final values count. A wrong sum in a block that is later replaced by a copy is no fault.
  */
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
-#include "sim/scenario/schedule_file/terms.h"
+
+/* ---- terms ----------------------------------------------------------------------------------- */
+
+/*
+ * Symbolic sums. A term is the contribution of one rank, or the sum of two earlier terms.
+ *
+ * Sets of contributors would take a bit for each rank in every block of every rank. Terms are
+ * shared instead: a row that adds many blocks of equal origin makes a single one.
+ */
+
+#define NO_TERM (-1)
+
+struct term {
+    int left, right; /**< of a sum; NO_TERM in a contribution */
+    int row;         /**< that made the sum */
+    int size;        /**< contributions in it, but at most one more than there are ranks */
+    uint32_t visit;  /**< the last search that has reached it */
+    bool is_total;   /**< it is known to hold every contribution once */
+};
+
+struct terms {
+    int ranks; /**< the first so many terms are the contributions */
+    struct term *at;
+    int n;
+    uint32_t searches;
+    int *stack;
+};
+
+static void terms_init(struct terms *terms, int ranks)
+{
+    const struct term contribution = {.left = NO_TERM, .right = NO_TERM, .size = 1};
+
+    /* A search has at most one entry for each contribution in the two terms that it begins with. */
+    *terms = (struct terms){.ranks = ranks, .stack = PCS_NEW(int, 2 * ranks)};
+    for (int rank = 0; rank < ranks; rank++)
+        *PCS_PUSH(terms->at, terms->n) = contribution;
+}
+
+static void terms_fini(struct terms *terms)
+{
+    free(terms->at);
+    free(terms->stack);
+}
+
+/** @return the new sum */
+static int add_terms(struct terms *terms, int left, int right, int row)
+{
+    const int size = MIN(terms->at[left].size + terms->at[right].size, terms->ranks + 1);
+
+    *PCS_PUSH(terms->at, terms->n) =
+        (struct term){.left = left, .right = right, .row = row, .size = size};
+    return terms->n - 1;
+}
+
+/* Visit all parts of a term, of which neither half is larger than a total.
+   @return a part that was reached twice, or NO_TERM */
+static int search(struct terms *terms, int term)
+{
+    int n = 0;
+
+    terms->searches++;
+    terms->stack[n++] = term;
+    while (n > 0) {
+        const int index = terms->stack[--n];
+        struct term *part = &terms->at[index];
+        if (part->visit == terms->searches)
+            return index;
+        part->visit = terms->searches;
+        if (part->left != NO_TERM) {
+            terms->stack[n++] = part->left;
+            terms->stack[n++] = part->right;
+        }
+    }
+    return NO_TERM;
+}
+
+static bool has_doubling(struct terms *terms, int term)
+{
+    return terms->at[term].size > terms->ranks || search(terms, term) != NO_TERM;
+}
+
+/** @return whether @p term holds the contribution of each rank exactly once */
+static bool is_total(struct terms *terms, int term)
+{
+    struct term *sum = &terms->at[term];
+
+    if (!sum->is_total && sum->size == terms->ranks)
+        sum->is_total = !has_doubling(terms, term);
+    return sum->is_total;
+}
+
+/**
+ * Find where a contribution was first counted twice on the way to @p term.
+ *
+ * @param rank  receives a rank that is in both parts of the returned sum
+ * @return that sum, or NO_TERM if nothing is counted twice
+ */
+static int find_doubling(struct terms *terms, int term, int *rank)
+{
+    if (!has_doubling(terms, term))
+        return NO_TERM;
+    for (;;) {
+        const struct term *sum = &terms->at[term];
+        /* A half that is too large is taken first, since that needs no search. */
+        const bool is_right_first = terms->at[sum->right].size > terms->ranks;
+        if (!is_right_first && has_doubling(terms, sum->left))
+            term = sum->left;
+        else if (has_doubling(terms, sum->right))
+            term = sum->right;
+        else
+            break;
+    }
+    *rank = search(terms, term);
+    while (*rank >= terms->ranks)
+        *rank = terms->at[*rank].left;
+    return term;
+}
+
+/** @return a rank whose contribution is missing in a term without doubling that is no total */
+static int find_missing(struct terms *terms, int term)
+{
+    int rank = 0;
+
+    search(terms, term);
+    while (terms->at[rank].visit == terms->searches)
+        rank++;
+    return rank;
+}
+
+/* ---- execution ------------------------------------------------------------------------------- */
 
 struct execution {
     const struct pcs_schedule_rows *rows;
-    struct pcs_terms terms;
+    struct terms terms;
     int *vectors;   /* the term in each block of each rank */
     int **messages; /* what each row has sent, until it is received */
 };
@@ -22,8 +153,6 @@ static int *vector_of(const struct execution *e, int rank)
 {
     return e->vectors + (size_t)rank * (size_t)e->rows->blocks;
 }
-
-/* ---- execution ------------------------------------------------------------------------------- */
 
 /* Begin the row of @p rank with this index, if it has one. */
 static void send_blocks(const struct execution *e, int rank, int index)
@@ -41,7 +170,7 @@ static void reduce(struct execution *e, int index, int *own, const int *message,
 {
     for (int i = 0; i < n;) {
         const int left = own[i], right = message[i];
-        const int sum = pcs_terms_add(&e->terms, left, right, index);
+        const int sum = add_terms(&e->terms, left, right, index);
         while (i < n && own[i] == left && message[i] == right)
             own[i++] = sum;
     }
@@ -141,10 +270,10 @@ static int refuse_block(struct execution *e, int rank, int block)
 {
     const int term = vector_of(e, rank)[block];
     int contributor;
-    const int doubling = pcs_terms_find_doubling(&e->terms, term, &contributor);
+    const int doubling = find_doubling(&e->terms, term, &contributor);
 
-    if (doubling == PCS_NO_TERM)
-        return refuse_missing(e->rows, rank, block, pcs_terms_find_missing(&e->terms, term));
+    if (doubling == NO_TERM)
+        return refuse_missing(e->rows, rank, block, find_missing(&e->terms, term));
     const struct pcs_schedule_row *row = &e->rows->at[e->terms.at[doubling].row];
     return pcs_schedule_rows_refuse(
         e->rows, row->line,
@@ -157,7 +286,7 @@ static int check_vectors(struct execution *e)
 {
     for (int rank = 0; rank < e->rows->ranks; rank++) {
         for (int block = 0; block < e->rows->blocks; block++) {
-            if (!pcs_terms_is_total(&e->terms, vector_of(e, rank)[block]))
+            if (!is_total(&e->terms, vector_of(e, rank)[block]))
                 return refuse_block(e, rank, block);
         }
     }
@@ -170,9 +299,9 @@ int pcs_schedule_rows_check_sums(const struct pcs_schedule_rows *rows)
     [[gnu::cleanup(pcs_free)]] int **messages = PCS_NEW(int *, rows->n);
     struct execution e = {.rows = rows, .vectors = vectors, .messages = messages};
 
-    pcs_terms_init(&e.terms, rows->ranks);
+    terms_init(&e.terms, rows->ranks);
     execute(&e); /* The rows are matched, so each message is received and freed. */
     const int rc = check_vectors(&e);
-    pcs_terms_fini(&e.terms);
+    terms_fini(&e.terms);
     return rc;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 
 #define ELLIPSIS "\xE2\x80\xA6"
 
@@ -61,7 +62,7 @@ static bool is_ellipsis(const struct pcs_benchmark_line *line)
 {
     const char *last = pcs_benchmark_word(line, line->words_n - 1);
 
-    return strncmp(last, "..", 2) == 0 || strncmp(last, ELLIPSIS, strlen(ELLIPSIS)) == 0;
+    return pcs_starts_with(last, "..") || pcs_starts_with(last, ELLIPSIS);
 }
 
 bool pcs_benchmark_is_of_devices(const struct pcs_benchmark_line *line)

@@ -9,6 +9,7 @@
 #include "platforms/hostfile.h"
 #include "platforms/simgrid/xml.h"
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 
 /* One speed that is written in two units can differ by rounding. */
 #define SPEED_TOLERANCE 1e-12
@@ -30,8 +31,8 @@ struct survey {
 
 static bool is_joined(const char *text, size_t length, const char *start, const char *end)
 {
-    return length == strlen(start) + strlen(end) && strncmp(text, start, strlen(start)) == 0 &&
-           strncmp(text + strlen(start), end, strlen(end)) == 0;
+    return length == strlen(start) + strlen(end) && pcs_starts_with(text, start) &&
+           pcs_starts_with(text + strlen(start), end);
 }
 
 /** Read a speed as SimGrid does, up to a comma. @return NAN for one that is refused */
@@ -94,8 +95,7 @@ static bool is_in_cluster(const char *host, const struct pcs_xml_element *cluste
     const size_t length = strlen(host), around = strlen(prefix) + strlen(suffix);
     char digits[16] = "", *end;
 
-    if (length <= around || length - around >= sizeof digits ||
-        strncmp(host, prefix, strlen(prefix)) != 0 ||
+    if (length <= around || length - around >= sizeof digits || !pcs_starts_with(host, prefix) ||
         strcmp(host + length - strlen(suffix), suffix) != 0)
         return false;
     memcpy(digits, host + strlen(prefix), length - around);

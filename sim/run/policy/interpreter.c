@@ -73,7 +73,7 @@ void pcs_policy_advise(const char *path, bool has_failed_import, struct pcs_stri
 {
     const struct first_line line = read_first_line(path);
 
-    if (has_failed_import && strncmp(base_name(line.interpreter), "python", strlen("python")) == 0)
+    if (has_failed_import && pcs_starts_with(base_name(line.interpreter), "python"))
         pcs_string_add(text,
                        "; it ran in %s, so install the module for that Python, or name another one "
                        "in the policy's first line%s",

@@ -4,6 +4,7 @@
  */
 #include <errno.h>
 #include <stdcountof.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "platforms/benchmark/benchmark.h"
@@ -61,7 +62,7 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
 {
     const struct pcs_source source = {.name = name, .has_places = true};
     struct readers r = {.tables = {.given = job, .place = {&source, 0, 1}, .error = error}};
-    [[gnu::cleanup(pcs_free)]] char *text = NULL;
+    char *text = NULL;
     size_t capacity = 0;
     int rc = 0;
 
@@ -78,6 +79,7 @@ int pcs_benchmark_read(FILE *in, const char *name, struct pcs_benchmark_job job,
         pcs_nccl_end_table(&r.nccl, &r.tables);
         rc = pcs_benchmark_combine(&r.tables, benchmark);
     }
+    free(text);
     pcs_benchmark_devices_fini(&r.nccl.devices);
     pcs_benchmark_tables_fini(&r.tables);
     return rc;

@@ -45,8 +45,9 @@ static void terms_init(struct terms *terms, int ranks)
 
     /* A search has at most one entry for each contribution in the two terms that it begins with. */
     *terms = (struct terms){.ranks = ranks, .stack = PCS_NEW(int, 2 * ranks)};
-    for (int rank = 0; rank < ranks; rank++)
+    do
         *PCS_PUSH(terms->at, terms->n) = contribution;
+    while (terms->n < ranks);
 }
 
 static void terms_fini(struct terms *terms)

@@ -31,6 +31,9 @@ double pcs_estimate_rounds_state(const struct pcs_scenario *scenario);
 /** @return the bytes that pcs_rounds_calibrate() needs */
 double pcs_estimate_calibration_memory(const struct pcs_scenario *scenario);
 
+/** @return whether @p scale, which is 2 or more, is accepted and hardly changes the result */
+bool pcs_estimate_may_advise_scale(const struct pcs_scenario *scenario, int scale);
+
 struct pcs_scale_advice {
     char text[40];
 };
@@ -49,8 +52,7 @@ enum pcs_status pcs_estimate_check_memory(const struct pcs_scenario *scenario,
 void pcs_estimate_print_memory(const struct pcs_scenario *scenario, enum pcs_simulator machine,
                                FILE *out);
 
-/** Print bounds of `messages` and `bytes_sent` of the run's summary.
- *  @return 0, or -1 when there is no memory for a rank's schedule */
-int pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
+/** Print bounds of `messages` and `bytes_sent` of the run's summary. */
+void pcs_estimate_print_traffic(const struct pcs_scenario *scenario, FILE *out);
 
 #endif

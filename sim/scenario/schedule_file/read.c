@@ -3,13 +3,16 @@
  */
 #include <errno.h>
 #include <math.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 #include <sys/param.h>
 
 #include "sim/base/csv/sheet/sheet.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/stream.h"
+#include "sim/base/text/allocate.h"
 #include "sim/scenario/schedule_file/rows.h"
 
 /* A message has three adjacent columns: the peer, the first block and the end. */
@@ -28,6 +31,26 @@ struct reading {
     int widest_line; /* of the first row with the greatest end */
     size_t received; /* blocks, in all rows so far */
 };
+
+int pcs_schedule_rows_refuse(const struct pcs_schedule_rows *rows, int line, const char *format,
+                             ...)
+{
+    const struct pcs_source source = {.name = rows->file, .has_places = true};
+    struct pcs_error cause;
+    va_list arguments;
+
+    va_start(arguments, format);
+    pcs_error_set_list(&cause, format, arguments);
+    va_end(arguments);
+    return pcs_error_at(rows->error, (struct pcs_place){&source, line, line > 0}, "%s", cause.text);
+}
+
+void pcs_schedule_rows_fini(struct pcs_schedule_rows *rows)
+{
+    free(rows->at);
+    free(rows->first);
+    free(rows->order);
+}
 
 /* ---- one row --------------------------------------------------------------------------------- */
 
@@ -130,9 +153,7 @@ static int read_rows(struct reading *r)
                                         "empty file; expected the header " PCS_SCHEDULE_HEADER);
     if (pcs_sheet_find_columns(&r->sheet, names, COLUMNS, COLUMNS, (1U << OP) - 1, r->columns) < 0)
         return -1;
-    rows->at = calloc(r->sheet.rows + 1, sizeof *rows->at);
-    if (!rows->at)
-        return pcs_error_memory(rows->error, rows->file);
+    rows->at = PCS_NEW(struct pcs_schedule_row, r->sheet.rows);
     for (; r->row < r->sheet.rows; r->row++) {
         struct pcs_schedule_row *row = &rows->at[rows->n];
         if (read_row(r, row) < 0)
@@ -164,15 +185,11 @@ static int check_size(const struct reading *r)
 }
 
 /* A counting sort, which keeps the order of each rank's rows. */
-static int group_by_rank(struct pcs_schedule_rows *rows)
+static void group_by_rank(struct pcs_schedule_rows *rows)
 {
-    struct pcs_schedule_row *grouped = calloc((size_t)rows->n + 1, sizeof *grouped);
+    struct pcs_schedule_row *grouped = PCS_NEW(struct pcs_schedule_row, rows->n);
 
-    rows->first = calloc((size_t)rows->ranks + 1, sizeof *rows->first);
-    if (!grouped || !rows->first) {
-        free(grouped);
-        return pcs_error_memory(rows->error, rows->file);
-    }
+    rows->first = PCS_NEW(int, rows->ranks + 1);
     for (int i = 0; i < rows->n; i++)
         rows->first[rows->at[i].rank]++;
     for (int rank = 1; rank <= rows->ranks; rank++)
@@ -181,7 +198,6 @@ static int group_by_rank(struct pcs_schedule_rows *rows)
         grouped[--rows->first[rows->at[i].rank]] = rows->at[i];
     free(rows->at);
     rows->at = grouped;
-    return 0;
 }
 
 int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
@@ -196,14 +212,15 @@ int pcs_schedule_rows_read(struct pcs_schedule_rows *rows)
         return pcs_schedule_rows_refuse(rows, 0,
                                         "%d ranks are too many for a table; expected at most %d",
                                         rows->ranks, PCS_SCHEDULE_RANKS_MAX);
-    FILE *in = pcs_text_open(rows->file);
+    [[gnu::cleanup(pcs_stream_close)]] FILE *in = pcs_text_open(rows->file);
     if (!in)
         return pcs_error_system(rows->error, errno, "%s", rows->file);
     rows->blocks = 1;
     const bool is_read =
         pcs_sheet_read(&r.sheet, in) == 0 && read_rows(&r) == 0 && check_size(&r) == 0;
     pcs_sheet_fini(&r.sheet);
-    fclose(in);
     rows->ranks = r.greatest_rank + 1;
-    return is_read ? group_by_rank(rows) : -1;
+    if (is_read)
+        group_by_rank(rows);
+    return is_read ? 0 : -1;
 }

@@ -5,15 +5,11 @@
  */
 #include "workloads/layers.h"
 
-#include "sim/base/text/allocate.h"
-
 /* A matrix or a kernel, and n vectors behind it (bias; scale and shift of a normalisation). */
 static void add(struct pcs_layers *layers, uint64_t matrix, int vectors, uint64_t width)
 {
-    for (int i = 0; i <= vectors; i++) {
-        if (pcs_layers_add(layers, i == 0 ? matrix : width) < 0)
-            pcs_exit_without_memory();
-    }
+    for (int i = 0; i <= vectors; i++)
+        pcs_layers_add(layers, i == 0 ? matrix : width);
 }
 
 /* A convolution without bias, followed by batch normalisation. */

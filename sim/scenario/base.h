@@ -23,7 +23,7 @@ struct pcs_base {
  * Find the base of the tree @p file. Blocks.
  *
  * @param has_overrides  if false, nothing is restored
- * @return 0, or -1 with @p error if the file cannot be migrated or its data do not fit into memory
+ * @return 0, or -1 with @p error if the file cannot be migrated
  */
 int pcs_base_open(struct pcs_base *base, struct pcs_document *document, const struct pcs_node *file,
                   bool has_overrides, struct pcs_error *error);

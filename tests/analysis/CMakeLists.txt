@@ -23,3 +23,5 @@ pcs_add_python_test(messages.py PARTS machine report run SANITIZED_LONG QUICK TI
 pcs_add_python_test(timelines.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(window.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(last_columns.py PARTS report sparse SANITIZED_LONG QUICK)
+
+pcs_add_python_test(call_circles.py PARTS report)

@@ -47,7 +47,6 @@ static struct pcs_metrics measure(struct pcs_summary *summary, uint32_t steps)
         if (figure->unit)
             pcs_summary_add_metric(summary, figure, *(const double *)value, true, &metrics);
     }
-    cr_assert(!metrics.failed);
     pcs_summary_destroy(summary);
     return metrics;
 }

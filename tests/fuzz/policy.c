@@ -15,17 +15,6 @@
 #define ROUNDS 8
 #define FILE_NAME "plan.csv"
 
-/* These two stand in for sim/scenario, which would bring most of the simulator with it. */
-int pcs_drawn_n(const struct pcs_scenario *scenario)
-{
-    return scenario->ranks - scenario->ranks / 2 * (int)(scenario->steps % 2);
-}
-
-int pcs_arrivals_n(const struct pcs_scenario *scenario)
-{
-    return (pcs_drawn_n(scenario) + 1) / 2;
-}
-
 static void check_possible(const struct pcs_scenario *s, const struct pcs_decision *d)
 {
     const struct pcoll_terms *terms = &d->terms;
@@ -139,7 +128,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         .ranks = size % 7 == 0 ? 1 : RANKS_MAX,
         .steps = ROUNDS + size % 2,
         .policy_file = FILE_NAME,
-        .collective = {.grace_s = size % 3 == 0 ? 0.25 : 0,
+        .collective = {.drawn = {.share = size % 2 ? 0.5 : 1},
+                       .arrivals = {.share = 0.5},
+                       .grace_s = size % 3 == 0 ? 0.25 : 0,
                        .grace_from = size % 5 == 0 ? PCS_GRACE_FROM_FIRST : PCS_GRACE_FROM_ENOUGH}};
 
     try_answer(&s, 0, data, size);

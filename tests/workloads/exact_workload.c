@@ -50,8 +50,7 @@ Test(exact, textbook_values)
     for (size_t i = 0; i < countof(cases); i++) {
         struct pcs_delay_spec spec = parse(cases[i].model);
         struct pcs_mixture mixture = pcs_marginal(&spec, RANKS, WORK_S);
-        const struct pcs_moments moments =
-            pcs_marginal_moments(&spec, RANKS, WORK_S, &(bool){false});
+        const struct pcs_moments moments = pcs_marginal_moments(&spec, RANKS, WORK_S);
         const struct pcs_extremes extremes = pcs_extremes_exact(&spec, RANKS, WORK_S);
         const double found[] = {moments.mean, moments.variance,
                                 pcs_mixture_upper_quantile(&mixture, 0.5), extremes.max,
@@ -93,9 +92,9 @@ Test(exact, agrees_with_samples)
     for (size_t i = 0; i < countof(models); i++) {
         struct pcs_delay_spec spec = parse(models[i]);
         struct pcs_sample sample = {.spec = &spec, .purpose = PCS_PURPOSE_DELAY, .ranks = RANKS};
-        const struct pcs_moments moments = pcs_marginal_moments(&spec, RANKS, 0, &(bool){false});
+        const struct pcs_moments moments = pcs_marginal_moments(&spec, RANKS, 0);
         const struct pcs_extremes extremes = pcs_extremes_exact(&spec, RANKS, 0);
-        cr_assert(pcs_sample_draw(&sample, 200000) == 0);
+        pcs_sample_draw(&sample, 200000);
         const double variance = gsl_stats_variance(sample.draws, 1, sample.n);
         cr_expect(agrees(pcs_sample_average(&sample, gsl_stats_mean), moments.mean), "%s",
                   models[i]);

@@ -40,7 +40,7 @@ static void draw(struct drawn *drawn, const char *text, int ranks, size_t steps)
     cr_assert(eq(int, pcs_delay_spec_parse(text, &drawn->spec, &error), 0), "%s", error.text);
     drawn->sample = (struct pcs_sample){
         .spec = &drawn->spec, .purpose = PCS_PURPOSE_DELAY, .seed = 7, .ranks = ranks};
-    cr_assert(eq(int, pcs_sample_draw(&drawn->sample, (size_t)ranks * steps), 0));
+    pcs_sample_draw(&drawn->sample, (size_t)ranks * steps);
 }
 
 static void release(struct drawn *drawn)
@@ -300,9 +300,8 @@ Test(nested, exact_figures_agree_with_samples_or_are_unknown)
 
     for (size_t i = 0; i < countof(cases); i++) {
         struct drawn drawn;
-        bool lacks_memory = false;
         draw(&drawn, cases[i].text, 6, 19200);
-        const struct pcs_moments moments = pcs_marginal_moments(&drawn.spec, 6, 0, &lacks_memory);
+        const struct pcs_moments moments = pcs_marginal_moments(&drawn.spec, 6, 0);
         const struct pcs_extremes extremes = pcs_extremes_exact(&drawn.spec, 6, 0);
         cr_expect(isfinite(moments.mean) && isnan(extremes.max) != cases[i].has_slowest, "%s",
                   cases[i].text);

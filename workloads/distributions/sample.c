@@ -1,37 +1,33 @@
 #include "workloads/distributions/sample.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #include <gsl/gsl_statistics_double.h>
+
+#include "sim/base/text/allocate.h"
 
 #define BATCHES 32
 /* With shorter batches, neighbours are alike and the standard error comes out too small. */
 #define MEMORIES_PER_BATCH 5
 
-int pcs_sample_draw(struct pcs_sample *sample, size_t n)
+void pcs_sample_draw(struct pcs_sample *sample, size_t n)
 {
     const size_t ranks = (size_t)sample->ranks;
 
     sample->steps = (n + ranks - 1) / ranks;
     sample->n = sample->steps * ranks;
-    sample->draws = calloc(sample->n, sizeof *sample->draws);
-    if (!sample->draws)
-        return -1;
+    sample->draws = PCS_NEW(double, sample->n);
     for (size_t rank = 0; rank < ranks; rank++) {
         const int node = (int)rank < sample->nodes_n ? sample->nodes[rank] : (int)rank;
-        struct pcs_delay *delay = pcs_delay_create_on_node(
-            sample->spec, sample->seed, sample->purpose, (int)rank, sample->ranks, node);
+        struct pcs_delay *delay = pcs_or_exit(pcs_delay_create_on_node(
+            sample->spec, sample->seed, sample->purpose, (int)rank, sample->ranks, node));
         double clock_s = 0;
-        if (!delay)
-            return -1;
         for (size_t i = rank; i < sample->n; i += ranks) {
             sample->draws[i] = pcs_delay_next(delay, clock_s, sample->work_s);
             clock_s += sample->work_s + sample->draws[i];
         }
         pcs_delay_destroy(delay);
     }
-    return 0;
 }
 
 struct pcs_sample_mean pcs_sample_average(const struct pcs_sample *sample,

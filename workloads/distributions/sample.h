@@ -19,8 +19,8 @@ struct pcs_sample {
     double *draws;   /**< step after step; the caller frees them */
 };
 
-/** Make at least @p n draws for the members above `steps`. @return 0, or -1 when out of memory */
-int pcs_sample_draw(struct pcs_sample *sample, size_t n);
+/** Make at least @p n draws for the members above `steps`. */
+void pcs_sample_draw(struct pcs_sample *sample, size_t n);
 
 struct pcs_sample_mean {
     double value, standard_error;

@@ -298,11 +298,8 @@ struct pcs_node *pcs_document_read_limited(struct pcs_document *document, const 
     size_t length;
     char *text;
 
-    if (pcs_file_read(source, bytes_max, &text, &length, error) < 0) {
-        if (error->failure == PCS_FAILURE_MEMORY)
-            pcs_exit_without_memory();
+    if (pcs_file_read(source, bytes_max, &text, &length, error) < 0)
         return NULL;
-    }
     source->has_places = true;
     struct pcs_node *root = read_text(document, source, text, length, error);
     free(text);

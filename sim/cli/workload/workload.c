@@ -12,7 +12,6 @@
 #include <gsl/gsl_minmax.h>
 #include <gsl/gsl_statistics_double.h>
 
-#include "sim/base/text/allocate.h"
 #include "sim/base/text/quantity.h"
 #include "sim/base/text/terminal.h"
 #include "sim/cli/command.h"
@@ -219,8 +218,7 @@ static int draw_and_write(const struct options *values, const char *path, uint32
         return code;
     if (values->samples == 0 && run_steps > 0 && pcs_delay_stated_steps(sample->spec) > 0)
         n = MIN((uint64_t)run_steps * (uint64_t)sample->ranks, SAMPLES_MAX);
-    if (pcs_sample_draw(sample, n) < 0)
-        pcs_exit_without_memory();
+    pcs_sample_draw(sample, n);
     tell_limits(path, sample);
     code = write_all(values, sample);
     free(sample->draws);
@@ -297,12 +295,8 @@ static int describe_scenario(const struct options *values, const char *path)
                                 .ranks = scenario.ranks * pcs_drawn_gpus(&scenario),
                                 .nodes = scenario.drawn_nodes,
                                 .nodes_n = scenario.drawn_nodes_n};
-    bool lacks_memory = false;
     if (!is_compute && pcs_delay_find(sample.spec, &pcs_noise))
-        sample.work_s =
-            pcs_marginal_moments(&scenario.compute, sample.ranks, 0, &lacks_memory).mean;
-    if (lacks_memory)
-        pcs_exit_without_memory();
+        sample.work_s = pcs_marginal_moments(&scenario.compute, sample.ranks, 0).mean;
     if (!values->of && sample.spec->distribution == &pcs_constant &&
         scenario.compute.distribution != &pcs_constant)
         fputs("pcollsim workload: workload.delay is constant; --of compute describes "

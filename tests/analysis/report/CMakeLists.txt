@@ -39,4 +39,7 @@ pcs_add_python_test(rare_inputs.py PARTS report INTEGRATION SANITIZED)
 pcs_add_python_test(control_points.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(unequal_steps.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(where.py PARTS report SANITIZED_LONG)
+pcs_add_python_test(where_ids.py PARTS report scenario SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(where_ids.py:long PARTS report scenario LONG TIMEOUT 1800
+  ENVIRONMENT PCS_TIMES=15 CASES RandomSweeps)
 pcs_add_python_test(saved_reports.py PARTS report SANITIZED_LONG)

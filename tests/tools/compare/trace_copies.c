@@ -42,8 +42,7 @@ static struct pcs_sample sample_of(const struct pcs_delay_spec *spec, uint64_t s
     struct pcs_sample sample = {
         .spec = spec, .purpose = PCS_PURPOSE_COMPUTE, .seed = seed, .ranks = ranks};
 
-    if (pcs_sample_draw(&sample, steps * (size_t)ranks) < 0)
-        abort();
+    pcs_sample_draw(&sample, steps * (size_t)ranks);
     return sample;
 }
 

@@ -16,7 +16,6 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/base/text/allocate.h"
-#include "sim/base/text/array.h"
 #include "workloads/distributions/exact/marginal.h"
 #include "workloads/table.h"
 
@@ -40,7 +39,7 @@ struct integral {
     struct rank_class *classes;
     int classes_n;
     size_t points_n, components_n; /**< of all classes */
-    bool is_max, is_unknown, lacks_memory;
+    bool is_max, is_unknown;
     double evaluations;
 };
 
@@ -51,24 +50,19 @@ static void add_class(struct integral *integral, const struct pcs_delay_spec *sp
 {
     if (ranks == 0)
         return;
-    if (PCS_GROW(integral->classes, integral->classes_n) < 0) {
-        integral->is_unknown = integral->lacks_memory = true;
-        return;
-    }
-    struct rank_class *added = &integral->classes[integral->classes_n];
+    struct rank_class *added = PCS_PUSH(integral->classes, integral->classes_n);
     added->mixture = pcs_marginal_of_rank(spec, context);
     added->mean = pcs_mixture_moments(&added->mixture).mean;
     added->ranks = ranks;
-    integral->lacks_memory |= added->mixture.lacks_memory;
     integral->evaluations += 10 * (double)(added->mixture.points_n + added->mixture.components_n);
     integral->is_unknown |= added->mixture.is_unknown || integral->evaluations > EVALUATIONS_MAX ||
                             integral->points_n + integral->components_n > TERMS_MAX;
-    if (integral->classes_n > 0 && pcs_mixture_equals(&added[-1].mixture, &added->mixture)) {
+    if (integral->classes_n > 1 && pcs_mixture_equals(&added[-1].mixture, &added->mixture)) {
         added[-1].ranks += ranks;
         pcs_mixture_fini(&added->mixture);
+        integral->classes_n--;
         return;
     }
-    integral->classes_n++;
     integral->points_n += added->mixture.points_n;
     integral->components_n += added->mixture.components_n;
 }
@@ -165,7 +159,6 @@ static double integrate(struct integral *integral, const struct pcs_mixture *end
     const gsl_function function = {integrand, integral};
     double sum = ends->is_unknown ? NAN : 0, total_error = 0;
 
-    integral->lacks_memory |= ends->lacks_memory;
     integral->is_max = is_max;
     integral->evaluations = 0;
     for (size_t i = 1; !isnan(sum) && i < ends->points_n && isfinite(ends->points[i].x); i++) {
@@ -193,7 +186,6 @@ static struct pcs_extremes by_integration(const struct pcs_delay_spec *spec, int
     [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture ends = find_ends(&integral);
     extremes.max = integrate(&integral, &ends, true);
     extremes.min = integrate(&integral, &ends, false);
-    extremes.lacks_memory = integral.lacks_memory;
     for (int i = 0; i < integral.classes_n; i++)
         pcs_mixture_fini(&integral.classes[i].mixture);
     free(integral.classes);
@@ -224,31 +216,24 @@ static double period_of(const struct pcs_delay_spec *spec)
 static struct pcs_extremes by_enumeration(const struct pcs_delay_spec *spec, int ranks,
                                           size_t steps)
 {
-    double *max = calloc(steps, sizeof *max), *min = calloc(steps, sizeof *min);
-    struct pcs_extremes extremes = {NAN, NAN, true};
-    bool is_good = max && min;
+    [[gnu::cleanup(pcs_free)]] double *max = PCS_NEW(double, steps), *min = PCS_NEW(double, steps);
 
-    for (int rank = 0; is_good && rank < ranks; rank++) {
-        struct pcs_delay *delay = pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, rank, ranks);
-        is_good = delay;
-        for (size_t step = 0; is_good && step < steps; step++) {
+    for (int rank = 0; rank < ranks; rank++) {
+        struct pcs_delay *delay =
+            pcs_or_exit(pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, rank, ranks));
+        for (size_t step = 0; step < steps; step++) {
             const double seconds = pcs_delay_next(delay, 0, 0);
             max[step] = fmax(max[step], seconds);
             min[step] = rank == 0 ? seconds : fmin(min[step], seconds);
         }
         pcs_delay_destroy(delay);
     }
-    if (is_good)
-        extremes = (struct pcs_extremes){gsl_stats_mean(max, 1, steps),
-                                         gsl_stats_mean(min, 1, steps), false};
-    free(max);
-    free(min);
-    return extremes;
+    return (struct pcs_extremes){gsl_stats_mean(max, 1, steps), gsl_stats_mean(min, 1, steps)};
 }
 
 struct pcs_extremes pcs_extremes_exact(const struct pcs_delay_spec *spec, int ranks, double work_s)
 {
-    const struct pcs_extremes unknown = {NAN, NAN, false};
+    const struct pcs_extremes unknown = {NAN, NAN};
 
     if (spec->distribution == &pcs_shared && pcs_shared_blocks(spec, ranks) > 0)
         return pcs_extremes_exact(&spec->of[0], pcs_shared_blocks(spec, ranks), work_s);

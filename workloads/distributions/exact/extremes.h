@@ -8,7 +8,6 @@
 
 struct pcs_extremes {
     double max, min;
-    bool lacks_memory; /**< they are unknown for that reason */
 };
 
 /** GSL's error handler must be turned off. @return NANs if the ranks depend on each other in a way

@@ -4,6 +4,7 @@
 
 #include <gsl/gsl_pow_int.h>
 
+#include "sim/base/text/allocate.h"
 #include "workloads/table.h"
 
 /* The most values of data files that are visited for all ranks together. */
@@ -111,11 +112,9 @@ static void add_cycle(struct pcs_mixture *mixture, const struct pcs_delay_spec *
                       const struct pcs_draw_context *context, uint32_t steps)
 {
     struct pcs_delay *delay =
-        pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, context->rank, context->ranks);
+        pcs_or_exit(pcs_delay_create(spec, 1, PCS_PURPOSE_DELAY, context->rank, context->ranks));
 
-    mixture->is_unknown |= !delay;
-    mixture->lacks_memory |= !delay;
-    for (uint32_t step = 0; delay && step < steps; step++)
+    for (uint32_t step = 0; step < steps; step++)
         pcs_mixture_add_point(mixture, pcs_delay_next(delay, 0, 0), 1.0 / steps);
     pcs_delay_destroy(delay);
 }
@@ -209,8 +208,7 @@ struct pcs_mixture pcs_marginal_of_rank(const struct pcs_delay_spec *spec,
 }
 
 static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
-                                          const struct pcs_draw_context *context,
-                                          bool *lacks_memory)
+                                          const struct pcs_draw_context *context)
 {
     struct pcs_moments sum = {0, has_dependent_terms(spec, context->ranks) ? NAN : 0};
     const double probability = spec->of_n > 0 ? probability_of(spec, context) : 1;
@@ -223,10 +221,9 @@ static struct pcs_moments moments_of_rank(const struct pcs_delay_spec *spec,
         [[gnu::cleanup(pcs_mixture_fini)]] struct pcs_mixture mixture =
             pcs_marginal_of_rank(spec, context);
         sum = pcs_mixture_moments(&mixture);
-        *lacks_memory |= mixture.lacks_memory;
     }
     for (int i = 0; i < spec->of_n; i++) {
-        const struct pcs_moments term = moments_of_rank(&spec->of[i], context, lacks_memory);
+        const struct pcs_moments term = moments_of_rank(&spec->of[i], context);
         sum.mean += factor_of(spec) * term.mean;
         sum.variance += gsl_pow_2(factor_of(spec)) * term.variance;
     }
@@ -272,8 +269,7 @@ struct pcs_mixture pcs_marginal(const struct pcs_delay_spec *spec, int ranks, do
 }
 
 /* The variance is the mean variance within the ranks plus the variance of their means. */
-struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks, double work_s,
-                                        bool *lacks_memory)
+struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks, double work_s)
 {
     const int n = distinct_ranks(spec, ranks);
     struct pcs_draw_context context = {.ranks = ranks, .work_s = work_s};
@@ -282,13 +278,12 @@ struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int r
     double within = 0;
 
     for (; context.rank < n && !means.is_unknown; context.rank++) {
-        const struct pcs_moments of_rank = moments_of_rank(spec, &context, lacks_memory);
+        const struct pcs_moments of_rank = moments_of_rank(spec, &context);
         means.is_unknown = isnan(of_rank.mean);
         pcs_mixture_add_point(&means, of_rank.mean, 1.0 / n);
         within += of_rank.variance / n;
     }
     pcs_mixture_finish(&means);
     const struct pcs_moments between = pcs_mixture_moments(&means);
-    *lacks_memory |= means.lacks_memory;
     return (struct pcs_moments){between.mean, within + between.variance};
 }

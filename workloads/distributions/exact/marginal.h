@@ -34,9 +34,8 @@ struct pcs_mixture pcs_marginal_of_rank(const struct pcs_delay_spec *spec,
 /** The same for a rank that is chosen at random. */
 struct pcs_mixture pcs_marginal(const struct pcs_delay_spec *spec, int ranks, double work_s);
 
-/** Its moments, which are also known for sums of continuous models.
- *  @param lacks_memory  is set if they are unknown for that reason */
-struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks, double work_s,
-                                        bool *lacks_memory);
+/** Its moments, which are also known for sums of continuous models. */
+struct pcs_moments pcs_marginal_moments(const struct pcs_delay_spec *spec, int ranks,
+                                        double work_s);
 
 #endif

@@ -6,7 +6,7 @@
 
 #include <gsl/gsl_pow_int.h>
 
-#include "sim/base/text/array.h"
+#include "sim/base/text/allocate.h"
 
 /* Larger mixtures would take seconds to evaluate. */
 #define POINTS_MAX (1 << 22)
@@ -27,10 +27,9 @@ void pcs_mixture_add_point(struct pcs_mixture *mixture, double x, double weight)
         return;
     if (mixture->points_n == POINTS_MAX)
         mixture->is_unknown = true;
-    else if (PCS_GROW(mixture->points, mixture->points_n) < 0)
-        mixture->is_unknown = mixture->lacks_memory = true;
     else
-        mixture->points[mixture->points_n++] = (struct pcs_point_mass){.x = x, .weight = weight};
+        *PCS_PUSH(mixture->points, mixture->points_n) =
+            (struct pcs_point_mass){.x = x, .weight = weight};
 }
 
 static struct pcs_moments moments_of(const struct pcs_component *component)
@@ -49,17 +48,14 @@ void pcs_mixture_add_component(struct pcs_mixture *mixture, struct pcs_component
         pcs_mixture_add_point(mixture, moments.mean, component.weight);
     else if (mixture->components_n == COMPONENTS_MAX)
         mixture->is_unknown = true;
-    else if (PCS_GROW(mixture->components, mixture->components_n) < 0)
-        mixture->is_unknown = mixture->lacks_memory = true;
     else
-        mixture->components[mixture->components_n++] = component;
+        *PCS_PUSH(mixture->components, mixture->components_n) = component;
 }
 
 void pcs_mixture_add(struct pcs_mixture *mixture, const struct pcs_mixture *other, double shift,
                      double factor, double weight)
 {
     mixture->is_unknown |= other->is_unknown;
-    mixture->lacks_memory |= other->lacks_memory;
     for (size_t i = 0; !mixture->is_unknown && i < other->points_n; i++)
         pcs_mixture_add_point(mixture, shift + factor * other->points[i].x,
                               weight * other->points[i].weight);
@@ -104,8 +100,7 @@ void pcs_mixture_finish(struct pcs_mixture *mixture)
 struct pcs_mixture pcs_mixture_convolve(const struct pcs_mixture *a, const struct pcs_mixture *b)
 {
     const struct pcs_mixture *discrete = a->components_n == 0 ? a : b;
-    struct pcs_mixture sum = {.is_unknown = discrete->is_unknown || discrete->components_n > 0,
-                              .lacks_memory = a->lacks_memory || b->lacks_memory};
+    struct pcs_mixture sum = {.is_unknown = discrete->is_unknown || discrete->components_n > 0};
 
     for (size_t i = 0; i < discrete->points_n; i++)
         pcs_mixture_add(&sum, discrete == a ? b : a, discrete->points[i].x, 1,

@@ -24,8 +24,7 @@ struct pcs_mixture {
     struct pcs_point_mass *points;
     struct pcs_component *components;
     size_t points_n, components_n;
-    bool is_unknown;   /**< it has no such form, or would be too large */
-    bool lacks_memory; /**< it is unknown for that reason */
+    bool is_unknown; /**< it has no such form, or would be too large */
 };
 
 void pcs_mixture_fini(struct pcs_mixture *mixture);

@@ -88,9 +88,9 @@ static struct pcs_layers *make_layers(size_t n, const struct pcs_kineto_collecti
 
     for (size_t i = n; i-- > 0;) {
         const double part = i + 1 == n ? 1 : round(1e4 * ready[i] / (double)steps) / 1e4;
-        if (pcs_layers_add(layers, has_sizes ? (uint64_t)buckets[i]->elements : 1) < 0 ||
-            (steps > 0 && pcs_layers_add_ready(layers, part) < 0))
-            pcs_exit_without_memory();
+        pcs_layers_add(layers, has_sizes ? (uint64_t)buckets[i]->elements : 1);
+        if (steps > 0)
+            pcs_layers_add_ready(layers, part);
     }
     return layers;
 }

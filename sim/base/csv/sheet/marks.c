@@ -104,7 +104,7 @@ static void resolve(struct pooled *pooled, struct pcs_sheet *sheet, char decimal
     }
 }
 
-int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
+void pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
 {
     struct pooled pooled = {};
 
@@ -114,5 +114,4 @@ int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal)
         resolve(&pooled, &sheets[i], decimal);
     pcs_dictionary_fini(&pooled.names);
     free(pooled.by_name);
-    return 0;
 }

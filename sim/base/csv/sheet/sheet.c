@@ -155,7 +155,8 @@ int pcs_sheet_set(struct pcs_sheet *sheet, int column, const char *text, int off
                                      "and is given again in the same row; expected it once");
     for (; to->first + to->n < sheet->rows; sheet->cells_n++) {
         if (sheet->cells_n > 2 * PCS_SHEET_CELLS_MAX)
-            return pcs_error_memory(sheet->error, sheet->file);
+            return pcs_error_set(sheet->error, "%s: more than %zu cells; expected a smaller table",
+                                 sheet->file, (size_t)2 * PCS_SHEET_CELLS_MAX);
         append(to, to->first + to->n + 1 == sheet->rows ? code : 0, offset);
     }
     return 0;

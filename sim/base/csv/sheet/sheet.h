@@ -93,7 +93,7 @@ void pcs_sheet_fini(struct pcs_sheet *sheet);
  *
  * @param decimal  '.' or ',' if the user has named the decimal mark, otherwise 0
  */
-int pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal);
+void pcs_sheet_resolve_marks(struct pcs_sheet *sheets, int n, char decimal);
 
 /** Refuse a column whose marks are undecided. @param cure  ends the message */
 int pcs_sheet_check_marks(const struct pcs_sheet *sheet, int column, const char *cure);

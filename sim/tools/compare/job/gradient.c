@@ -190,9 +190,9 @@ void pcs_compare_apply_layers(const struct pcs_layers *layers, struct pcs_scenar
     c->table = PCS_NEW(struct pcs_layers, 1);
     for (size_t i = 0; i < layers->n; i++) {
         const double elements = scale * (double)(layers->starts[i + 1] - layers->starts[i]);
-        if (pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1)) < 0 ||
-            (layers->ready && pcs_layers_add_ready(c->table, layers->ready[i]) < 0))
-            pcs_exit_without_memory();
+        pcs_layers_add(c->table, (uint64_t)fmax(round(elements), 1));
+        if (layers->ready)
+            pcs_layers_add_ready(c->table, layers->ready[i]);
     }
     c->bytes = size * pcs_layers_elements(c->table);
 }

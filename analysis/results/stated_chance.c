@@ -144,7 +144,7 @@ static double selected_share(const struct pcs_selection *selection, double all)
 /** How the draws of a model reach the ranks, through the models around it. */
 struct reach {
     const struct pcs_run *run;
-    int ranks;
+    int ranks;     /* or GPUs, if each draws its own times */
     double draws;  /* in one step, on any rank */
     double factor; /* on the time of each */
 };
@@ -193,7 +193,8 @@ static double find_rarest(const struct pcs_delay_spec *model, struct reach reach
 double pcs_run_rarest_delay(const struct pcs_run *run, double least_s)
 {
     const struct pcs_scenario *s = pcs_run_values(run);
-    const struct reach reach = {run, s->ranks, s->ranks, 1};
+    const int ranks = s->ranks * pcs_drawn_gpus(s);
+    const struct reach reach = {run, ranks, ranks, 1};
 
     return fmin(find_rarest(&s->compute, reach, least_s), find_rarest(&s->delay, reach, least_s));
 }

@@ -135,6 +135,13 @@ class Length(Sweeps):
                 self.assertEqual("rare delays" in text, bool(expected))
                 self.assertTrue(not expected or f"expect only {expected} of" in text, text)
 
+    def test_each_gpu_of_a_replica_draws_rare_delays(self):
+        for per, expected in ("replica", 1), ("gpu", 4):
+            job = {**JOB, "replica_gpus": 4,
+                   "workload": {"compute": usual(0.1), "delay": stalls(0.001, "3s"), "per": per}}
+            self.assertIn(f"expect only {expected} of",
+                          one_line(self.sweep(job, KINDS, *ROUNDS, repeat=2)))
+
     def test_a_lasting_straggler_needs_no_longer_run(self):
         Path("t.csv").write_text("rank,step,seconds\n" + "".join(
             f"{rank},0,{0.01 + 0.1 * (rank == 3)}\n" for rank in range(8)))

@@ -54,11 +54,12 @@ class Choices(Sweeps):
     def test_an_altered_kind_is_paired_with_a_plain_baseline(self):
         job = {**JOB, "collective": {"kind": "sync", "bytes": 64},
                "workload": {"compute": lognormal("10ms", 1), "compute_parts": 12}}
-        for kind, key, values in (("local-sgd", "collective.every", [1, 8]),
-                                  ("diloco", "collective.every", [1, 8]),
-                                  ("drop-compute", "workload.compute_limit", ["1s", "16ms"])):
+        for kind, key, values, rows in (
+                ("local-sgd", "collective.every", [1, 8], (3, 0)),
+                ("diloco", "collective.every", [1, 8], (3, 0)),
+                ("drop-compute", "workload.compute_limit", ["16ms", "1s"], (2, 1))):
             self.sweep(job, {"collective.kind": ["sync", kind], key: values})
-            self.assert_speedup(3, 0)
+            self.assert_speedup(*rows)
 
     def test_a_second_leader_is_quoted_with_its_greatest_speedup(self):
         job = {"ranks": 16, "steps": 64, "collective": {"bytes": "16MiB", "in_place": True},

@@ -47,7 +47,7 @@ Test(spelling, the_type_of_each_key_decides)
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
         const struct pcs_key_type *type = key->type;
         if (type->number || type == &pcs_key_bytes || type == &pcs_key_amount ||
-            type == &pcs_key_times || type == &pcs_key_delay) {
+            type == &pcs_key_times || type->tree == PCS_NODE_MAPPING) {
             cr_expect(pcs_key_holds_quantity(key->path), "%s", key->path);
         } else if (!key->names && type != &pcs_key_count && type != &pcs_key_preset) {
             check(key->path, "5e-02", "lr 1e-05s v2", "5e-02 | lr 1e-05s v2");

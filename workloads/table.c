@@ -19,7 +19,7 @@ struct pcs_delay_table *pcs_delay_table_create_trace(int ranks, uint32_t steps)
 
     table->ranks = ranks;
     table->steps = steps;
-    table->values = PCS_NEW(double, (size_t)ranks *steps);
+    table->values = PCS_NEW(double, ((size_t)ranks * steps));
     return table;
 }
 

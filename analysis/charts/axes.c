@@ -55,13 +55,12 @@ static struct pcs_axis_unit size_unit(double largest)
 
 static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FILE *out)
 {
-    struct pcs_string label = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string label = {};
 
     pcs_string_add(&label, "%s%s%s%s", text, *unit.name ? " (" : "", unit.name,
                    *unit.name ? ")" : "");
     fprintf(out, "%c_unit = %g; set %clabel ", axis, unit.size, axis);
     pcs_gnuplot_string(pcs_string_text(&label), out);
-    pcs_string_fini(&label);
     fputc('\n', out);
 }
 
@@ -69,12 +68,11 @@ static void put_label(char axis, const char *text, struct pcs_axis_unit unit, FI
 
 static void put_x_label(const struct pcs_dimension *x, struct pcs_axis_unit unit, FILE *out)
 {
-    struct pcs_string name = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string name = {};
 
     pcs_axis_name(x->is_confounded ? pcs_key_machine_section(x->key) : pcs_string_text(&x->name),
                   &name);
     put_label('x', pcs_string_text(&name), unit, out);
-    pcs_string_fini(&name);
 }
 
 static void put_tic(const char *label, int length, double position, FILE *out)
@@ -231,7 +229,7 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
     const struct pcs_dimension *x = &chart->layout->x;
     const bool is_name = strcmp(x->key, "name") == 0 || strcmp(x->key, "workload.id") == 0;
     double free_from = -INFINITY;
-    struct pcs_string label = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string label = {};
 
     fputs("set xtics ()\nset grid xtics\n", out);
     for (int i = 0; i < chart->x_values_n; i++) {
@@ -246,7 +244,6 @@ static void put_value_tics(const struct pcs_chart *chart, const struct numeric_a
             free_from = centre + half + 1.5;
         }
     }
-    pcs_string_fini(&label);
 }
 
 void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)

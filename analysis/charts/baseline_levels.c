@@ -36,7 +36,7 @@ static void count_new(struct pcs_dictionary *seen, const double *numbers, size_t
 static void tally_baselines(const struct pcs_report *report, const struct pcs_dimension *key,
                             const struct pcs_classes *jobs, struct tally *tallies)
 {
-    struct pcs_dictionary seen = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary seen = {};
 
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_report_group *group = &report->groups[g];
@@ -52,14 +52,13 @@ static void tally_baselines(const struct pcs_report *report, const struct pcs_di
         count_new(&seen, pair + 1, n - 1, &tallies[job].results);
         count_new(&seen, pair, n, &tallies[job].pairs);
     }
-    pcs_dictionary_fini(&seen);
 }
 
 int *pcs_baseline_levels_create(const struct pcs_report *report, const struct pcs_dimension *key,
                                 const struct pcs_classes *jobs)
 {
     int *levels = pcs_report_find_baselines(report);
-    struct tally *tallies = PCS_NEW(struct tally, report->groups_n);
+    [[gnu::cleanup(pcs_free)]] struct tally *tallies = PCS_NEW(struct tally, report->groups_n);
 
     tally_baselines(report, key, jobs, tallies);
     for (int g = 0; g < report->groups_n; g++) {
@@ -67,6 +66,5 @@ int *pcs_baseline_levels_create(const struct pcs_report *report, const struct pc
         levels[g] =
             baseline == g || is_constant(&tallies[job]) ? PCS_ANY_LEVEL : key->level_of[baseline];
     }
-    free(tallies);
     return levels;
 }

@@ -9,7 +9,6 @@
 #include "analysis/charts/baseline_levels.h"
 #include "analysis/report/speedup_basis.h"
 #include "analysis/results/run_sparse.h"
-#include "sim/base/csv/csv_cell.h"
 #include "sim/base/text/allocate.h"
 
 /* The bars of one value fill this share of the distance between two values. */

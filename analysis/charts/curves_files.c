@@ -25,7 +25,7 @@
 static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
 {
     const char *label = pcs_string_text(&curves->settings->labels[group]);
-    struct pcs_string word = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string word = {};
 
     if (!*label)
         label = pcs_report_common(curves->report, &curves->report->groups[group]).kind;
@@ -34,7 +34,6 @@ static void begin_row(const struct pcs_curves *curves, int group, FILE *out)
             pcs_string_add(&word, "%c", *label == ' ' ? '_' : *label);
     }
     pcs_csv_cell_write(word.length > 0 ? pcs_string_text(&word) : "run", out);
-    pcs_string_fini(&word);
 }
 
 static void end_row(const struct pcs_curves *curves, int group, const struct pcs_curve *curve,

@@ -12,8 +12,8 @@
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
                            FILE *out)
 {
-    struct pcs_dictionary kinds = {};
-    struct pcs_string list = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary kinds = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string list = {};
 
     for (int i = 0; i < report->runs_n; i++)
         pcs_dictionary_add_text(&kinds, report->runs[i].summary.kind);
@@ -21,8 +21,6 @@ void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_cla
         pcs_string_add(&list, "%s ", (const char *)pcs_dictionary_key(&kinds, i));
     fputs("report_kinds = ", out);
     pcs_gnuplot_string(pcs_string_text(&list), out);
-    pcs_string_fini(&list);
-    pcs_dictionary_fini(&kinds);
     fprintf(out, "\nseries = %d\narray series_kind[series]\n", series->n);
     for (int i = 0; i < series->n; i++) {
         fprintf(out, "series_kind[%d] = ", i + 1);

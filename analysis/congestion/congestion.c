@@ -155,7 +155,7 @@ static struct pcs_file_path find_folder(const struct pcs_run *run)
  * not; or -1 */
 static int read_scenario(struct reading *r)
 {
-    struct pcs_yaml_keys scenario = {};
+    [[gnu::cleanup(pcs_yaml_keys_fini)]] struct pcs_yaml_keys scenario = {};
     const struct pcs_file_path name = pcs_path("%s/" PCS_SCENARIO_YAML, r->folder);
     int rc = pcs_yaml_keys_read(name.text, &scenario, r->error);
 
@@ -163,7 +163,6 @@ static int read_scenario(struct reading *r)
         rc = pcs_yaml_count(&scenario, "warmup", 0, INT_MAX, &r->warmup, r->error);
     if (rc == 0)
         rc = strcmp(pcs_yaml_text(&scenario, "output.messages", ""), "true") == 0;
-    pcs_yaml_keys_fini(&scenario);
     return rc;
 }
 

@@ -13,13 +13,12 @@ typedef bool abbreviation(const char *value, int detail, struct pcs_string *labe
 
 static bool are_distinct(const struct pcs_dimension *dimension)
 {
-    struct pcs_dictionary labels = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary labels = {};
     int i = 0;
 
     while (i < dimension->levels_n &&
            pcs_dictionary_add_text(&labels, pcs_string_text(&dimension->levels[i].label)) == i)
         i++;
-    pcs_dictionary_fini(&labels);
     return i == dimension->levels_n;
 }
 
@@ -242,7 +241,7 @@ void pcs_labels_shorten(struct pcs_dimension *dimension)
 
 void pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
 {
-    struct pcs_dictionary seen = {};
+    [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary seen = {};
 
     for (int i = 0; i < n; i++) {
         struct pcs_string *label = (struct pcs_string *)((char *)labels + (size_t)i * stride);
@@ -250,5 +249,4 @@ void pcs_labels_number_repeats(struct pcs_string *labels, size_t stride, int n)
             pcs_string_add(label, " #%d", i + 1);
         pcs_dictionary_add_text(&seen, pcs_string_text(label));
     }
-    pcs_dictionary_fini(&seen);
 }

@@ -26,7 +26,7 @@ bool pcs_key_holds_quantity(const char *path)
 /** @return whether a member that is no quantity has the word */
 static bool is_in_text(const char *word, const char *key, const struct pcs_node *node)
 {
-    struct pcs_string path = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string path = {};
     bool found = strstr(node->text, word) && !pcs_key_holds_quantity(key);
 
     for (const struct pcs_node *child = node->children; child && !found; child = child->next) {
@@ -34,20 +34,18 @@ static bool is_in_text(const char *word, const char *key, const struct pcs_node 
                        child->key ? child->key->text : "");
         found = is_in_text(word, pcs_string_text(&path), child);
     }
-    pcs_string_fini(&path);
     return found;
 }
 
 /** A swept mapping or list can hold both quantities and text. */
 static bool is_text(const char *word, struct pcs_labelled_value of)
 {
-    struct pcs_document document = {};
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
     struct pcs_error ignored;
     const struct pcs_node *root =
         strchr("{[", *of.value) ? pcs_document_parse(&document, of.key, of.value, &ignored) : NULL;
     const bool found = root ? is_in_text(word, of.key, root) : !pcs_key_holds_quantity(of.key);
 
-    pcs_document_fini(&document);
     return found;
 }
 
@@ -120,7 +118,7 @@ bool pcs_label_has_small_time(const char *text)
 void pcs_label_add_value(struct pcs_string *label, const char *text, struct pcs_labelled_value of)
 {
     static const char marks[] = "{}[], ";
-    struct pcs_string word = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string word = {};
 
     for (size_t length; *text; text += length) {
         length = strchr(marks, *text) ? 1 : strcspn(text, marks);
@@ -129,5 +127,4 @@ void pcs_label_add_value(struct pcs_string *label, const char *text, struct pcs_
         const bool stays = !*plain.text || is_text(pcs_string_text(&word), of);
         pcs_string_add(label, "%s", stays ? pcs_string_text(&word) : plain.text);
     }
-    pcs_string_fini(&word);
 }

@@ -77,13 +77,12 @@ static void print_grid(const struct pcs_map *map, int panel, const char *corner,
 
 void pcs_map_print(const struct pcs_map *map, FILE *out)
 {
-    struct pcs_string corner = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string corner = {};
 
     pcs_string_add(&corner, "%s \\ %s", pcs_settings_short_name(map->settings, map->y.key),
                    pcs_settings_short_name(map->settings, map->x.key));
     for (int panel = 0; panel < map->shown_n; panel++)
         print_grid(map, panel, pcs_string_text(&corner), out);
-    pcs_string_fini(&corner);
 }
 
 void pcs_map_explain_marks(const struct pcs_map *map, struct pcs_string *text)

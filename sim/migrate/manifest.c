@@ -79,14 +79,13 @@ void pcs_migrate_manifest(const char *folder, struct pcs_yaml_keys *keys)
 /* A manifest has blanks between the words. */
 static void add_options_of(const char *text, struct pcs_words *options)
 {
-    char *words = pcs_text_copy(text);
+    [[gnu::cleanup(pcs_free)]] char *words = pcs_text_copy(text);
 
     for (char *blank = words; (blank = strchr(blank, ' '));)
         *blank++ = '\0';
     char *given = pcs_or_exit(pcs_smpi_line_parse(words, strlen(text) + 1).options);
     pcs_simgrid_options_add(options, given);
     free(given);
-    free(words);
 }
 
 /* A platform file can be large, so it is read only if some option may repeat its settings. */

@@ -24,11 +24,10 @@ void pcs_simgrid_options_expect(struct pcs_scenario *scenario, const char *text,
     if (update && strcmp(update, "Full") == 0)
         pcs_simgrid_options_add(&given, PCS_SIMGRID_FULL_UPDATE);
     pcs_simgrid_options_add(&given, text);
-    char *with_update = pcs_simgrid_options_join(&given);
+    [[gnu::cleanup(pcs_free)]] char *with_update = pcs_simgrid_options_join(&given);
     scenario->matches_launcher = false;
     if (!stated || strcmp(stated, text) == 0 || strcmp(stated, with_update) == 0)
         pcs_simgrid_options_adopt(scenario, text);
-    free(with_update);
 }
 
 bool pcs_simgrid_options_need_passing(const struct pcs_scenario *scenario)
@@ -49,14 +48,13 @@ static const char *store(const struct pcs_words *options, struct pcs_place place
 
 static const char *read_options(const struct pcs_node *node, void *field)
 {
-    struct pcs_words options = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words options = {};
     const char *wrong = NULL;
 
     if (!pcs_simgrid_options_add(&options, node->text))
         wrong = "not of the form NAME:VALUE";
     else if (options.items_n > 0)
         wrong = store(&options, node->place, field);
-    pcs_words_fini(&options);
     return wrong;
 }
 

@@ -95,7 +95,7 @@ static void describe(struct extent extent, const char *things, struct pcs_string
 
 static void add_note(const struct pcs_trace_part *part, struct pcs_words *notes)
 {
-    struct pcs_string used = {};
+    [[gnu::cleanup(pcs_string_fini)]] struct pcs_string used = {};
 
     describe(part->ranks, "ranks", &used);
     describe(part->steps, "steps", &used);
@@ -105,7 +105,6 @@ static void add_note(const struct pcs_trace_part *part, struct pcs_words *notes)
             "%s: note: only %s of the trace are used%s, so stragglers in the rest can be missed",
             part->file, pcs_string_text(&used),
             part->varies ? " in the run that uses the least" : "");
-    pcs_string_fini(&used);
 }
 
 static bool repeats_earlier(const struct pcs_trace_use *use, const struct pcs_trace_part *part)

@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include "sim/scenario/smpi_allreduce.h"
-
 struct conflict {
     bool holds;
     const char *path;    /* of the stated key; NULL ends a list */

@@ -23,7 +23,7 @@ static char *specs_folder(void)
 
 void pcs_cluster_list_presets(struct pcs_words *names)
 {
-    char *folder = specs_folder();
+    [[gnu::cleanup(pcs_free)]] char *folder = specs_folder();
     glob_t found = {};
 
     pcs_installed_yaml(folder, "*", &found);
@@ -32,7 +32,6 @@ void pcs_cluster_list_presets(struct pcs_words *names)
         pcs_words_add(names, "%.*s", (int)(strlen(file) - strlen(EXTENSION)), file);
     }
     globfree(&found);
-    free(folder);
 }
 
 enum match { NO_MATCH, FIRST_WORDS, ALL_WORDS, IDENTICAL };
@@ -58,7 +57,7 @@ static enum match match(const char *typed, const char *name)
 /** @param best  set to how well the best preset matches. If several do, the result is @p typed. */
 static char *find_preset(const char *typed, enum match *best)
 {
-    struct pcs_words presets = {};
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words presets = {};
     const char *name = typed;
 
     *best = NO_MATCH;
@@ -71,7 +70,6 @@ static char *find_preset(const char *typed, enum match *best)
         *best = own;
     }
     char *copy = pcs_text_copy(name);
-    pcs_words_fini(&presets);
     return copy;
 }
 

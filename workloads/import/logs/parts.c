@@ -75,7 +75,7 @@ void pcs_moments_measure(struct pcs_moments *m, const struct pcs_logs *logs, uin
     const size_t ranks = MIN((size_t)logs->import->ranks.n, SAMPLE_RANKS);
     size_t cells[SAMPLE_ROWS] = {};
     const size_t rows = sample_steps(logs, timers, ranks, cells);
-    [[gnu::cleanup(pcs_free)]] double *values = PCS_NEW(double, (size_t)logs->metrics_n *rows);
+    [[gnu::cleanup(pcs_free)]] double *values = PCS_NEW(double, ((size_t)logs->metrics_n * rows));
 
     *m = (struct pcs_moments){};
     for (int i = -1; rows >= ROWS_MIN && (i = pcs_next_metric(timers, i)) >= 0;) {

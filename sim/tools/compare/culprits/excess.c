@@ -241,7 +241,7 @@ static void run_test(const struct test *test, double *found_s)
     if (units_n < 2 || test->ranks->units % test->size != 0)
         return;
     [[gnu::cleanup(pcs_free)]] double *surplus_s = PCS_NEW(double, units_n);
-    [[gnu::cleanup(pcs_free)]] double *sums_s = PCS_NEW(double, test->ranks->blocks *units_n);
+    [[gnu::cleanup(pcs_free)]] double *sums_s = PCS_NEW(double, (test->ranks->blocks * units_n));
     struct pcs_excess units = {units_n, test->ranks->blocks, test->ranks->block_steps, sums_s};
     join_ranks(&units, test->ranks, test->size);
     find_surpluses(&units, surplus_s);

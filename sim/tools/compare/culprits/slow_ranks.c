@@ -49,7 +49,7 @@ static size_t measure_run(const struct pcs_slow_ranks *slow, const double *surpl
 /* Give each culprit room for its steps. @return that memory */
 static bool *allocate_steps(struct pcs_culprit *culprits, size_t n, size_t steps)
 {
-    bool *memory = PCS_NEW(bool, n *steps);
+    bool *memory = PCS_NEW(bool, (n * steps));
 
     for (size_t i = 0; i < n; i++)
         culprits[i].is_slow = &memory[i * steps];
@@ -187,9 +187,8 @@ double *pcs_slow_ranks_repair(const struct pcs_slow_ranks *slow, const struct pc
 
     for (size_t i = 0; i < n; i++)
         culprits[i] = slow->culprits[i];
-    bool *slow_steps = allocate_steps(culprits, n, times->steps);
+    [[gnu::cleanup(pcs_free)]] bool *slow_steps = allocate_steps(culprits, n, times->steps);
     double *repaired_s = pcs_repair(times, culprits, n);
-    free(slow_steps);
     return repaired_s;
 }
 

@@ -80,14 +80,13 @@ static void split_copies(const struct pcs_sequence *sequence, double shares[PCS_
 {
     const size_t ranks = (size_t)sequence->log->job_ranks;
     const uint32_t steps = (uint32_t)MIN(sequence->steps, howmany(COPIED_TIMES, ranks));
-    double *by_step = PCS_NEW(double, (size_t)steps *ranks);
+    [[gnu::cleanup(pcs_free)]] double *by_step = PCS_NEW(double, ((size_t)steps * ranks));
 
     for (uint64_t i = 0; i < steps; i++)
         pcs_sequence_times(sequence, (uint32_t)(i * sequence->steps / steps), &by_step[i * ranks],
                            NULL);
     [[gnu::cleanup(pcs_free)]] double *by_rank =
         pcs_or_exit(pcs_times_transpose(by_step, steps, ranks));
-    free(by_step);
     pcs_causes_split(by_rank, (int)ranks, steps, shares);
 }
 

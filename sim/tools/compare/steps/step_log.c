@@ -101,7 +101,7 @@ static void combine(struct pcs_step_log *log, const struct pcs_time_table *table
                     const struct pcs_job_layout *layout, int ranks)
 {
     const int members = pcs_job_layout_members(layout);
-    [[gnu::cleanup(pcs_free)]] size_t *offsets = PCS_NEW(size_t, ranks *members);
+    [[gnu::cleanup(pcs_free)]] size_t *offsets = PCS_NEW(size_t, (ranks * members));
     [[gnu::cleanup(pcs_free)]] double *members_s = PCS_NEW(double, members);
 
     allocate(log, PCS_NEW(double, (size_t)ranks * table->steps), ranks, table->steps);

@@ -6,6 +6,7 @@
 #include "analysis/labels/key_ending.h"
 #include "analysis/report/unchanged_runs.h"
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/scenario/keys/names.h"
 #include "sim/scenario/keys/same_values.h"
@@ -18,10 +19,13 @@ struct condition {
     struct pcs_phrase key;
 };
 
+static constexpr char PRESET_KEY[] = "platform.preset";
+
 /* ---- the key --------------------------------------------------------------------------------- */
 
 static void list_keys(const struct pcs_report *report, struct pcs_dictionary *all)
 {
+    pcs_dictionary_add_text(all, PRESET_KEY); /* No scenario stores it. */
     for (int i = 0; i < report->runs_n; i++) {
         const struct pcs_yaml_keys *cells = &report->runs[i].cells;
         for (int k = 0; k < cells->items_n; k++)
@@ -52,7 +56,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
     }
     if (found == 0)
         found = pcs_key_find_by_ending(keys, n, word, error);
-    if (found == n && pcs_key_is_section(word))
+    if (found == n && (pcs_key_is_section(word) || pcs_key_containing(word)))
         return 0;
     if (found == n) { /* All runs may have the key's default, which they do not store. */
         n = 0;
@@ -72,8 +76,6 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 }
 
 /* ---- the values ------------------------------------------------------------------------------ */
-
-static constexpr char PRESET_KEY[] = "platform.preset";
 
 /* The scenario does not decide these: the seeds of a setting share it, a policy renames the kind,
    and earlier releases kept SimGrid's options elsewhere. */
@@ -187,6 +189,35 @@ static int refuse_value(const struct pcs_report *report, const char *key,
                         key, *example ? "; expected a value such as " : "", example);
 }
 
+static bool is_inside(const char *path, const char *outer)
+{
+    return pcs_starts_with(path, outer) && strchr(".[", path[strlen(outer)]);
+}
+
+/** @return whether a row may have any value, because neither its table nor its folder has the key
+ */
+static bool is_unknown(const struct pcs_report *report, int i, const char *path)
+{
+    const struct pcs_run *run = &report->runs[i];
+    const struct pcs_key *key = pcs_key_containing(path);
+    const bool is_network = is_inside(path, "platform");
+
+    if (!run->table || pcs_run_knowledge(run) == PCS_KNOWS_ALL || is_told_by_cells(path) ||
+        (is_network && pcs_run_knowledge(run) == PCS_KNOWS_CLUSTER) ||
+        (key && !is_network && !pcs_key_applies(key, pcs_run_values(run))))
+        return false;
+    const struct texts texts = texts_of(report, i, path, true);
+    for (size_t k = 0; k < countof(texts.items); k++) {
+        if (texts.items[k] && *texts.items[k])
+            return false;
+    }
+    for (int k = 0; k < run->swept_n; k++) {
+        if (is_inside(path, run->cells.items[k].path))
+            return false;
+    }
+    return true;
+}
+
 /** Mark the runs that have one of the values. @return 0, or -1 with the error filled */
 static int mark_runs(const struct pcs_report *report, struct condition *condition, bool *has_value,
                      struct pcs_error *error)
@@ -201,6 +232,13 @@ static int mark_runs(const struct pcs_report *report, struct condition *conditio
         search.key = "platform";
     if (!is_told_by_cells(search.key))
         pcs_runs_find_unchanged(report->runs, report->runs_n, search);
+    for (int i = 0; i < report->runs_n; i++) {
+        if (!has_value[i] && is_unknown(report, i, condition->key.text))
+            return pcs_error_at(error, condition->values->place,
+                                "%s does not store the %s of its runs; expected a key that is one "
+                                "of its columns",
+                                report->runs[i].table, condition->key.text);
+    }
     int i = 0;
     for (const struct pcs_node *value = condition->values->children; value; value = value->next) {
         if (!is_found[i++])

@@ -2,6 +2,7 @@
 
 #include "analysis/results/run_scenario.h"
 #include "sim/base/system/path.h"
+#include "sim/base/text/compare.h"
 #include "sim/base/version/result_names.h"
 #include "sim/base/version/stored_format.h"
 #include "sim/migrate/rows.h"
@@ -59,10 +60,12 @@ const char *pcs_report_key(const struct pcs_run *run, const char *key)
 
     if (text)
         return text;
-    const char *section = strstr(key, "collective.") == key ? "" : "collective.";
-    if (snprintf(path, sizeof path, "%s%s", section, key) >= (int)sizeof path)
+    const char *section = pcs_starts_with(key, "collective.") ? "" : "collective.";
+    if (strlen(section) + strlen(key) >= sizeof path)
         return NULL; /* No key of that section is so long. */
-    return pcs_yaml_text(&run->cells, path, pcs_migrate_quorum_key(&run->cells, path));
+    stpcpy(stpcpy(path, section), key);
+    text = *section ? pcs_yaml_text(&run->cells, path, NULL) : NULL;
+    return text ? text : pcs_migrate_quorum_key(&run->cells, path);
 }
 
 bool pcs_run_has_former_metrics(const struct pcs_run *run)

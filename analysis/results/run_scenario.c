@@ -97,7 +97,7 @@ bool pcs_run_has_host_cost(const struct pcs_run *run, const char *key, int host_
     const int node_ranks = MAX(s->platform.ranks_per_node, 1), gpus = MAX(s->replica_gpus, 1);
     const int servers = pcs_kind_has_servers(s->collective.kind) ? s->collective.servers : 0;
 
-    if (cost == PCS_HOST_COSTS)
+    if (cost == PCS_HOST_COSTS || !pcs_run_states(run, key))
         return false;
     if (host_ranks == 0)
         host_ranks = (int)MIN((int64_t)run->summary.ranks * gpus, node_ranks);

@@ -22,12 +22,12 @@ int pcs_release_model(int release, int64_t network_revision, int64_t metrics_rev
 
 const char *pcs_migrate_quorum_key(const struct pcs_yaml_keys *keys, const char *path)
 {
-    const char *candidates = pcs_yaml_text(keys, "collective.candidates", NULL);
-    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
-
     if (strcmp(path, "collective.drawn") == 0)
-        return candidates;
-    if (strcmp(path, "collective.arrivals") == 0 && trigger)
-        return strcmp(trigger, "last") == 0 ? candidates : "1";
-    return NULL;
+        return pcs_yaml_text(keys, "collective.candidates", NULL);
+    if (strcmp(path, "collective.arrivals") != 0)
+        return NULL;
+    const char *trigger = pcs_yaml_text(keys, "collective.trigger", NULL);
+    if (!trigger)
+        return NULL;
+    return strcmp(trigger, "last") == 0 ? pcs_yaml_text(keys, "collective.candidates", NULL) : "1";
 }

@@ -76,6 +76,20 @@ class Where(Report):
         self.assertEqual([row["kind"] for row in self.rows(*options, "--where=sync_period=4")],
                          ["solo"])
 
+    def test_a_member_of_a_list_is_named_as_in_an_override(self):
+        self.sweep(JOB, {"workload.delay": [
+            {"distribution": "sum", "of": ["1ms", {"distribution": "exponential", "mean": mean}]}
+            for mean in ("2ms", "3ms")]})
+        [row] = self.rows("sweep", "--where=workload.delay.of.1.mean=3ms")
+        self.assertIn("3ms", row["workload.delay"])
+
+    def test_a_table_that_lacks_the_key_is_refused_and_not_dropped(self):
+        self.sweep(JOB, {"collective.kind": ["sync", "solo"]})
+        self.sweep(JOB, {"collective.kind": ["majority"]}, name="other")
+        Path("other/results.csv").rename("lone.csv")
+        self.assertIn("lone.csv does not store the collective.in_place",
+                      self.refused("report", "sweep", "lone.csv", "--where=in_place=false,true"))
+
     def test_bad_conditions_are_refused_without_output(self):
         self.sweep(JOB, {"collective.kind": ["sync", "solo"], "collective.max_staleness": [2]},
                    "--set=format=2",
@@ -87,6 +101,15 @@ class Where(Report):
             self.assertIn(cause, self.refused("report", "sweep", "-o", "x.csv", "--plots", "plots",
                                               *(f"--where={option}" for option in options)))
             self.assertFalse(Path("x.csv").exists() or Path("plots").exists())
+
+
+class Columns(Report):
+    def test_a_cost_that_only_some_folders_pay_is_a_column(self):
+        job = self.write("job.yaml", JOB)
+        for name, sparse in ("a", "topka"), ("b", "none"):
+            self.pcollsim("run", job, "--set=collective.kind=solo",
+                          f"--set=collective.sparse={sparse}", "-o", f"runs/{name}")
+        self.assertEqual([bool(row["costs.scan"]) for row in self.rows("runs")], [True, False])
 
 
 class Outputs(Report):

@@ -107,7 +107,7 @@ class Columns(Report):
     def test_a_cost_that_only_some_folders_pay_is_a_column(self):
         job = self.write("job.yaml", JOB)
         for name, sparse in ("a", "topka"), ("b", "none"):
-            self.pcollsim("run", job, "--set=collective.kind=solo",
+            self.pcollsim("run", job, "--set=collective.kind=solo", "--set=collective.late=replace",
                           f"--set=collective.sparse={sparse}", "-o", f"runs/{name}")
         self.assertEqual([bool(row["costs.scan"]) for row in self.rows("runs")], [True, False])
 

@@ -85,7 +85,7 @@ static bool print_other_members(const struct override *o, const struct pcs_scena
     pcs_key_print(o->key, scenario, o->out);
     fflush(o->out);
     struct pcs_node *mapping = pcs_inspect_parse(&document, o->text);
-    rewind(o->out);
+    fseek(o->out, 0, SEEK_SET);
     if (!mapping ||
         pcs_node_put(&document, mapping, member, o->search.values->children, false, &ignored) < 0)
         return false;
@@ -99,7 +99,7 @@ static int number_text(struct override *o, struct pcs_dictionary *dictionary, bo
     fflush(o->out);
     const int number = may_add ? pcs_dictionary_add(dictionary, o->text, o->length)
                                : pcs_dictionary_find(dictionary, o->text, o->length);
-    rewind(o->out);
+    fseek(o->out, 0, SEEK_SET);
     return number;
 }
 
@@ -123,26 +123,53 @@ static int number_context(struct override *o, const struct pcs_scenario *scenari
 
 /* ---- searching ------------------------------------------------------------------------------- */
 
-/** Apply each value to one scenario of a context, and mark the outcomes that runs have. */
-static void try_values(struct override *o, int context, const char *text, bool *is_wanted)
-{
-    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document stored = {};
-    const struct pcs_node *tree = pcs_inspect_parse(&stored, text);
-    bool *is_found = o->search.is_found;
+/** A stored scenario for each outcome. Those of one context form a list. */
+struct example {
+    const char *text;
+    const struct example *next;
+};
 
-    for (const struct pcs_node *value = o->search.values->children; value;
-         value = value->next, is_found++) {
-        [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
-        struct pcs_node *root = pcs_node_clone(&document, tree);
-        struct pcs_scenario changed;
-        struct pcs_error ignored;
-        if (pcs_scenario_override(&document, root, o->search.key, value, &ignored) < 0 ||
-            !pcs_inspect_whole(&document, root, &changed))
-            continue;
-        const int outcome = number_outcome(o, context, &changed, false);
-        if (outcome >= 0)
-            *is_found = is_wanted[outcome] = true;
-        pcs_scenario_fini(&changed);
+constexpr int REFUSED = -2;
+
+/** @return the outcome of a value, -1 if no run has that outcome, or REFUSED */
+static int try_value(struct override *o, int context, const struct pcs_node *tree,
+                     const struct pcs_node *value)
+{
+    [[gnu::cleanup(pcs_document_fini)]] struct pcs_document document = {};
+    struct pcs_node *root = pcs_node_clone(&document, tree);
+    struct pcs_scenario changed;
+    struct pcs_error ignored;
+
+    if (pcs_scenario_override(&document, root, o->search.key, value, &ignored) < 0 ||
+        !pcs_inspect_whole(&document, root, &changed))
+        return REFUSED;
+    const int outcome = number_outcome(o, context, &changed, false);
+    pcs_scenario_fini(&changed);
+    return outcome;
+}
+
+/**
+ * Mark the outcomes of the values in one context. A scenario can refuse a value because of a key
+ * that followed from its own, as `buckets` does from `bytes`. The next one is tried then.
+ */
+static void try_values(struct override *o, int context, const struct example *example,
+                       bool *is_wanted)
+{
+    [[gnu::cleanup(pcs_free)]] bool *is_done = PCS_NEW(bool, pcs_node_count(o->search.values));
+
+    for (bool has_refusals = true; example && has_refusals; example = example->next) {
+        [[gnu::cleanup(pcs_document_fini)]] struct pcs_document stored = {};
+        const struct pcs_node *tree = pcs_inspect_parse(&stored, example->text);
+        int i = 0;
+        has_refusals = false;
+        for (const struct pcs_node *value = o->search.values->children; value;
+             value = value->next, i++) {
+            const int outcome = is_done[i] ? -1 : try_value(o, context, tree, value);
+            is_done[i] = outcome != REFUSED;
+            has_refusals |= !is_done[i];
+            if (outcome >= 0)
+                o->search.is_found[i] = is_wanted[outcome] = true;
+        }
     }
 }
 
@@ -150,7 +177,9 @@ void pcs_runs_find_unchanged(const struct pcs_run *runs, int runs_n, struct pcs_
 {
     struct override o = {.search = search, .key = pcs_key_containing(search.key)};
     [[gnu::cleanup(pcs_free)]] int *outcomes = PCS_NEW(int, runs_n);
-    [[gnu::cleanup(pcs_free)]] const char **examples = PCS_NEW(const char *, runs_n);
+    [[gnu::cleanup(pcs_free)]] struct example *examples = PCS_NEW(struct example, runs_n);
+    [[gnu::cleanup(pcs_free)]] const struct example **of_context =
+        PCS_NEW(const struct example *, runs_n);
     [[gnu::cleanup(pcs_free)]] bool *is_wanted = PCS_NEW(bool, runs_n);
 
     if (!o.key && !pcs_key_is_section(search.key))
@@ -166,11 +195,13 @@ void pcs_runs_find_unchanged(const struct pcs_run *runs, int runs_n, struct pcs_
         const int context =
             pcs_run_knowledge(&runs[i]) == PCS_KNOWS_ALL ? number_context(&o, scenario) : -1;
         outcomes[i] = context < 0 ? -1 : number_outcome(&o, context, scenario, true);
-        if (context >= 0)
-            examples[context] = runs[i].scenario->text;
+        if (context >= 0 && !examples[outcomes[i]].text) {
+            examples[outcomes[i]] = (struct example){runs[i].scenario->text, of_context[context]};
+            of_context[context] = &examples[outcomes[i]];
+        }
     }
     for (int context = 0; context < o.contexts.n; context++)
-        try_values(&o, context, examples[context], is_wanted);
+        try_values(&o, context, of_context[context], is_wanted);
     for (int i = 0; i < runs_n; i++)
         search.has_value[i] |= outcomes[i] >= 0 && is_wanted[outcomes[i]];
     fclose(o.out);

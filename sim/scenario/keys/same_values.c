@@ -17,7 +17,8 @@ static void add_scalar(const char *path, const char *text, struct pcs_string *me
     uint64_t count;
     double number;
 
-    if (is_in_tree && !pcs_quantity_number(text, &number))
+    if (is_in_tree ? !pcs_quantity_number(text, &number)
+                   : key->type->number && !key->type->number(text, &number))
         pcs_string_add(meaning, NUMBER, number);
     else if (is_in_tree && !pcs_quantity_seconds(text, &number))
         pcs_string_add(meaning, number == 0 ? NUMBER : NUMBER "s", number);
@@ -25,8 +26,6 @@ static void add_scalar(const char *path, const char *text, struct pcs_string *me
         pcs_string_add(meaning, "%d " NUMBER, amount.n, amount.share);
     else if (!is_in_tree && key->type->integer && !key->type->integer(text, &count))
         pcs_string_add(meaning, "%" PRIu64, count);
-    else if (!is_in_tree && key->type->number && !key->type->number(text, &number))
-        pcs_string_add(meaning, NUMBER, number);
     else
         pcs_string_add(meaning, "%zu:%s", strlen(text), key ? pcs_truth_spelling(key, text) : text);
 }

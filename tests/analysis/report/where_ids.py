@@ -10,7 +10,7 @@ from pathlib import Path
 from commands import PCOLLSIM, SOURCE, Case, lognormal
 
 JOB = {"format": 2, "ranks": 4, "steps": 4, "collective": {"kind": "solo", "bytes": "16KiB"},
-       "workload": {"compute": lognormal("1ms", 0.4)}}
+       "workload": {"compute": lognormal("1ms", 0.4), "delay": "0s"}}
 # No kind is a baseline, which a selection would keep too.
 KINDS = ["solo", "majority", "backup-workers", "local-sgd", "oktopk", "gossip", "parameter-server"]
 AXES = {

@@ -187,8 +187,9 @@ double *pcs_slow_ranks_repair(const struct pcs_slow_ranks *slow, const struct pc
 
     for (size_t i = 0; i < n; i++)
         culprits[i] = slow->culprits[i];
-    [[gnu::cleanup(pcs_free)]] bool *slow_steps = allocate_steps(culprits, n, times->steps);
+    bool *slow_steps = allocate_steps(culprits, n, times->steps);
     double *repaired_s = pcs_repair(times, culprits, n);
+    free(slow_steps);
     return repaired_s;
 }
 

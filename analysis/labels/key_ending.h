@@ -7,12 +7,7 @@
 #include "analysis/labels/dimension.h"
 #include "sim/base/text/error.h"
 
-/**
- * Find the key that ends in @p word, or that tables call so. A whole key wins over an ending, also
- * without its prefix "collective.".
- *
- * @return its index; @p n if there is none; or -1 with the error filled if there are several
- */
+/** As pcs_ending_find(), for keys that tables may call by the member in which they differ. */
 int pcs_key_find_by_ending(const struct pcs_dimension *keys, int n, const char *word,
                            struct pcs_error *error);
 

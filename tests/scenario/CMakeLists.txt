@@ -21,3 +21,4 @@ pcs_add_python_test(rounding.py PARTS scenario sparse sweep report SANITIZED_LON
 pcs_add_python_test(host_costs.py PARTS scenario report SANITIZED_LONG)
 pcs_add_python_test(right_defaults.py PARTS scenario sweep train report SANITIZED_LONG)
 pcs_add_python_test(kind_overrides.py PARTS scenario train SANITIZED_LONG)
+pcs_add_python_test(endings.py PARTS run scenario sweep SANITIZED_LONG)

@@ -35,8 +35,8 @@ class FirstAttempts(Case):
                            ({"platform": {"model": "cray-xc"}}, "as platform.preset"),
                            ({"workload": {"compute": 100}}, "no unit")):
             self.assertIn(cure, self.refused("run", self.write("job.yaml", {**JOB, **keys})))
-        file = self.write("sweep.yaml", {"scenario": JOB, "vary": {"kind": ["sync", "solo"]}})
-        self.assertIn("expected collective.kind", self.refused("sweep", file, "-o", "out"))
+        file = self.write("sweep.yaml", {"scenario": JOB, "vary": {"knd": ["sync", "solo"]}})
+        self.assertIn("mean collective.kind?", self.refused("sweep", file, "-o", "out"))
 
     def test_info_knows_values(self):
         for word, entry in ("lognormal", "sigma"), ("solo", "collective.kind"), ("cray", "aries"):

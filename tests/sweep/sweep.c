@@ -193,8 +193,7 @@ Test(sweep, bad_files_are_told_with_their_place)
 
 /* What only shows when a combination is loaded. */
 static const struct bad combinations[] = {
-    {BASE "vary: {rank: [1]}\n",
-     "w.yaml:2:15: unknown key \"rank\" (did you mean ranks?); expected"},
+    {BASE "vary: {rank: [1]}\n", "w.yaml:2:15: unknown key \"rank\" (did you mean ranks?)"},
     {BASE "vary: {ranks: [zero]}\n", "w.yaml:2:16: ranks: \"zero\": not a number; expected"},
     {BASE "set: {ranks: 0}\n", "w.yaml:2:14: ranks: \"0\": too small; expected"},
     {BASE "set: {steps: }\n", "w.yaml:2:14: steps: no value; expected"},

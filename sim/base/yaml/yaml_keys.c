@@ -38,8 +38,8 @@ void pcs_yaml_keys_remove(struct pcs_yaml_keys *keys, const char *path)
     memmove(&keys->items[i], &keys->items[i + 1], (size_t)(--keys->items_n - i) * sizeof *found);
 }
 
-/** Add all scalars below a node. */
-static void flatten(const struct pcs_node *node, const char *path, struct pcs_yaml_keys *keys)
+void pcs_yaml_keys_flatten(const struct pcs_node *node, const char *path,
+                           struct pcs_yaml_keys *keys)
 {
     struct pcs_string below = {};
     int i = 0;
@@ -58,7 +58,7 @@ static void flatten(const struct pcs_node *node, const char *path, struct pcs_ya
             pcs_string_add_bytes(&below, child->key->text, strlen(child->key->text));
         else
             pcs_string_add(&below, "[%d]", i++);
-        flatten(child, pcs_string_text(&below), keys);
+        pcs_yaml_keys_flatten(child, pcs_string_text(&below), keys);
     }
     pcs_string_fini(&below);
 }
@@ -69,7 +69,7 @@ int pcs_yaml_keys_take(const struct pcs_node *root, const char *name, struct pcs
     *keys = (struct pcs_yaml_keys){.file = pcs_text_copy(name)};
     if (!root || pcs_node_expect(root, PCS_NODE_MAPPING, "keys", error) < 0)
         return -1;
-    flatten(root, "", keys);
+    pcs_yaml_keys_flatten(root, "", keys);
     return 0;
 }
 
@@ -103,7 +103,7 @@ void pcs_yaml_keys_expand(struct pcs_yaml_keys *keys, const struct pcs_yaml_key 
     const struct pcs_node *root = pcs_document_parse(&document, key->path, key->text, &ignored);
 
     if (root)
-        flatten(root, key->path, keys);
+        pcs_yaml_keys_flatten(root, key->path, keys);
     pcs_document_fini(&document);
 }
 

@@ -24,6 +24,10 @@ struct pcs_yaml_keys {
     int items_n;
 };
 
+/** Add all scalars below a node, which stands at @p path. */
+void pcs_yaml_keys_flatten(const struct pcs_node *node, const char *path,
+                           struct pcs_yaml_keys *keys);
+
 /**
  * Read a file of one mapping. Blocks on the file.
  *

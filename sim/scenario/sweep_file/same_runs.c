@@ -106,7 +106,7 @@ int pcs_sweep_check_same_runs(const struct pcs_sweep *sweep, const char *text, c
     struct pcs_node *root = pcs_document_parse(&copy.document, path, text, error);
     if (root)
         set_source(root, &file);
-    int rc = root ? pcs_sweep_read_tree(&copy, root, error) : -1;
+    int rc = root ? pcs_sweep_read_tree(&copy, root, NULL, error) : -1;
     for (uint64_t index = 0; rc == 0 && index < sweep->count; index += sweep->repeat)
         rc = compare_one(sweep, &copy, index, &seen, error);
     copy.cache = NULL; /* It was borrowed. */

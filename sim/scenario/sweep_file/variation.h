@@ -5,13 +5,15 @@
 #ifndef PCS_SCENARIO_SWEEP_FILE_VARIATION_H
 #define PCS_SCENARIO_SWEEP_FILE_VARIATION_H
 
+#include "sim/base/text/words.h"
 #include "sim/base/yaml/yaml.h"
 
 /** The texts are borrowed. */
 struct pcs_variation {
     const char *const *vary; /**< "KEY=A,B" */
     int vary_n;
-    const char *repeat; /**< or NULL */
+    const char *repeat;    /**< or NULL */
+    struct pcs_words *set; /**< the options --set, whose keys are made whole; or NULL */
 };
 
 static inline bool pcs_variation_is_given(const struct pcs_variation *variation)

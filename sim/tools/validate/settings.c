@@ -7,6 +7,7 @@
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/compare.h"
 #include "sim/scenario/keys/key.h"
+#include "sim/scenario/sweep_file/whole_keys.h"
 
 static bool has_value(const struct pcs_sweep *sweep, int key, const char *value)
 {
@@ -85,6 +86,12 @@ static int override_runs(struct pcs_experiment *e, const char *setting, struct p
 
 int pcs_experiment_set(struct pcs_experiment *e, const char *setting, struct pcs_error *error)
 {
+    [[gnu::cleanup(pcs_words_fini)]] struct pcs_words whole = {};
+
+    pcs_words_add(&whole, "%s", setting);
+    if (pcs_sweep_complete_keys(&e->sweep, &whole, error) < 0)
+        return -1;
+    setting = whole.items[0];
     const int key = pcs_sweep_find_key(&e->sweep, setting);
     const char *value = key >= 0 && !follows_kind(e, key) ? strchr(setting, '=') + 1 : NULL;
 

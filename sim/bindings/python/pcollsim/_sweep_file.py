@@ -10,8 +10,10 @@ def label_partial_kinds(sweep: dict[str, Any]) -> None:
     """If the kind varies, the label becomes an axis, which other kinds leave out silently."""
     axes = {key for group in (sweep["vary"], *sweep["zip"]) if isinstance(group, dict)
             for key in group}
-    if axes & {"collective.kind", "collective"} and LABEL not in axes and LABEL in sweep["set"]:
-        sweep["zip"].append({LABEL: [sweep["set"].pop(LABEL)]})
+    labels = {LABEL, "policy"}
+    if axes & {"collective.kind", "kind", "collective"} and not axes & labels:
+        for key in sorted(labels & sweep["set"].keys()):
+            sweep["zip"].append({key: [sweep["set"].pop(key)]})
 
 
 def build(scenario: Any, overrides: Any, vary: Any, zipped: Any, repeat: int) -> dict[str, Any]:

@@ -1,32 +1,69 @@
 #compdef pcollsim
 # Completion of pcollsim for bash and zsh: what can stand where is asked of the program.
 
-# _pcollsim_words COMMAND WORD: what WORD, behind COMMAND, can become, but for files
+_pcollsim_names() {
+    pcollsim info "$1" | sed -n '/^$/q; s/^  \([^ ][^ ]*\).*/\1/p'
+}
+
+# _pcollsim_setting KEY=A,B: the keys with their endings, or after the sign the values of that key
+_pcollsim_setting() {
+    case $1 in
+        platform=* | platform.preset=*) _pcollsim_names presets ;;
+        preset=*) _pcollsim_names presets && _pcollsim_names costs ;;
+        costs.preset=*) _pcollsim_names costs ;;
+        *=*) pcollsim info "${1%%=*}" | sed -n 's/^        \([^ ][^ ]*\) .*/\1/p' ;;
+        *) pcollsim info keys | sed -n '/^  [a-z_.]*$/{s/ *\(.*\)/\1=/p; s/.*\.//p;}' ;;
+    esac
+}
+
+# _pcollsim_words COMMAND PREVIOUS WORD: what WORD can become, but for files. Of a word such as
+# KEY=A,B, these are the candidates for the last part.
 _pcollsim_words() {
-    case $1:$2 in
+    case $1:$2:$3 in
         :*) pcollsim --help |
             sed -n '/^Env/q; s/^  \([a-z]*\) .*/\1/p; s/.* \(--[a-z]*\) .*/\1/p' ;;
-        *:-*) pcollsim "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | sort ;;
-        run:* | compare:*) pcollsim info scenarios | sed 's/^ *\([^ ]*\).*/\1/' ;;
-        sweep:*) pcollsim info sweeps | sed 's/^ *\([^ ]*\).*/\1/' ;;
-        validate:*) pcollsim info experiments | sed 's/^ *\([^ ]*\).*/\1/' ;;
+        *:*:--*=*) _pcollsim_words "$1" "${3%%=*}" "${3#*=}" ;;
+        *:--set:* | *:--vary:* | *:--where:* | *:--baseline:*=*) _pcollsim_setting "$3" ;;
+        *:--baseline:*) _pcollsim_setting kind= && _pcollsim_setting '' ;;
+        *:--by:* | *:--axis:* | *:--lines:*) _pcollsim_setting '' | tr -d = ;;
+        *:--platform:*) _pcollsim_names presets && _pcollsim_setting platform.model= ;;
+        *:--plot:*) _pcollsim_names figures ;;
+        *:*:-*) pcollsim "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | sort ;;
+        *) # The help shows an option's argument after a single blank.
+            pcollsim "$1" --help | grep -qE -- "^  (-., )?$2(, --[a-z-]+)? [^ ]" ||
+                case $1 in
+                    run | compare) _pcollsim_names scenarios ;;
+                    sweep) _pcollsim_names sweeps ;;
+                    validate) _pcollsim_names experiments ;;
+                esac ;;
     esac 2> /dev/null
 }
 
 if [ -n "${ZSH_VERSION:-}" ]; then # which runs this file to complete a word
     if [ "$CURRENT" = 2 ]; then
-        compadd -- $(_pcollsim_words '' "${words[2]}")
+        compadd -- $(_pcollsim_words '' '' "${words[2]}")
     else
-        compadd -- $(_pcollsim_words "${words[2]}" "${words[CURRENT]}")
+        set -- $(_pcollsim_words "${words[2]}" "${words[CURRENT - 1]}" "${words[CURRENT]}")
+        compset -P '*[=,]'
+        for _pcollsim_word; do
+            compadd -S "$([ "${_pcollsim_word%=}" = "$_pcollsim_word" ] && echo ' ')" -- "$_pcollsim_word"
+        done
         _files
     fi
 else
+    # bash divides words at "=" and replaces only the last part, so the parts are joined again.
     _pcollsim() {
-        local word=${COMP_WORDS[COMP_CWORD]} command=
-        [ "$COMP_CWORD" = 1 ] || command=${COMP_WORDS[1]}
+        local line="${COMP_WORDS[*]:0:COMP_CWORD + 1}." words command=
+        line=${line// = /=}
+        read -ra words <<< "${line/% =./=.}"
+        local word=${words[-1]%.} previous=${words[-2]}
+        local own=${word##*=}
+        [ "${#words[@]}" = 2 ] || command=${words[1]}
         mapfile -t COMPREPLY < <(
-            compgen -W "$(_pcollsim_words "$command" "$word")" -- "$word"
-            [ -z "$command" ] || compgen -f -- "$word")
+            compgen -P "${own%"${own##*,}"}" -W "$(_pcollsim_words "$command" "$previous" "$word")" \
+                -- "${own##*,}"
+            [ -z "$command" ] || compgen -f -- "$own")
+        [[ ${COMPREPLY[*]} != *= ]] || compopt -o nospace +o filenames 2> /dev/null
     }
     complete -o filenames -F _pcollsim pcollsim
 fi

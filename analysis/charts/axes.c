@@ -17,6 +17,8 @@
 #define PANEL_SPAN 10
 /* An axis of speedups spans at least this much, so that small differences look small. */
 #define SPEEDUP_SPAN_MIN 0.1
+/* Neighbours on the x axis pile up if they are closer than this share of it. */
+#define GAP_MIN 0.05
 /* Names on the x axis are slanted up to this length. Longer ones are broken into lines. */
 #define SLANTED_LENGTH 16
 #define WORD_LENGTH_MAX 20
@@ -176,13 +178,13 @@ static void put_named_x(const struct pcs_chart *chart, struct pcs_panel_page *pa
 
 struct numeric_axis {
     double low, high;
-    bool is_logarithmic;
+    bool is_logarithmic; /**< then a value of 0 stands at `low`, beyond a break */
 };
 
 /** @return the place of a value, from 0 to 1 */
 static double place_of(const struct numeric_axis *axis, double value)
 {
-    return axis->is_logarithmic ? log(value / axis->low) / log(axis->high / axis->low)
+    return axis->is_logarithmic ? log(fmax(value / axis->low, 1)) / log(axis->high / axis->low)
                                 : (value - axis->low) / (axis->high - axis->low);
 }
 
@@ -196,18 +198,22 @@ static double widest_gap(const struct pcs_chart *chart, const struct numeric_axi
     return widest;
 }
 
-/** The axis is logarithmic if that spreads the values more evenly. */
+/** The axis is logarithmic if that spreads the values more evenly. With a value of 0, the others
+ *  must also pile up beside it. The 0 then gets their mean distance, or at least an eighth. */
 static struct numeric_axis choose_axis(const struct pcs_chart *chart)
 {
+    const double *values = chart->x_values;
+    const int n = chart->x_values_n;
     struct numeric_axis linear = {NAN, NAN, false};
 
-    if (chart->x_values_n > 0)
-        linear = (struct numeric_axis){chart->x_values[0], chart->x_values[chart->x_values_n - 1],
-                                       false};
+    if (n > 0)
+        linear = (struct numeric_axis){values[0], values[n - 1], false};
     if (!(linear.high > linear.low))
         return (struct numeric_axis){0, linear.high > 0 ? 2 * linear.high : 1, false};
-    const struct numeric_axis logarithmic = {linear.low, linear.high, true};
-    return linear.low > 0 && widest_gap(chart, &logarithmic) < widest_gap(chart, &linear)
+    struct numeric_axis logarithmic = {linear.low, linear.high, true};
+    if (linear.low == 0 && place_of(&linear, values[1]) < GAP_MIN)
+        logarithmic.low = values[1] * pow(values[1] / linear.high, 1.0 / GSL_MIN(n - 2, 7));
+    return logarithmic.low > 0 && widest_gap(chart, &logarithmic) < widest_gap(chart, &linear)
                ? logarithmic
                : linear;
 }
@@ -224,26 +230,31 @@ static const char *label_at(const struct pcs_dimension *x, double number)
 
 /** Mark the swept values, leaving out those whose labels would collide. */
 static void put_value_tics(const struct pcs_chart *chart, const struct numeric_axis *axis,
-                           struct pcs_axis_unit unit, int width, FILE *out)
+                           struct pcs_axis_unit unit, struct pcs_panel_page *page, FILE *out)
 {
+    const int width = page->axis_width / PCS_CHARACTER_WIDTH;
     const struct pcs_dimension *x = &chart->layout->x;
     const bool is_name = strcmp(x->key, "name") == 0 || strcmp(x->key, "workload.id") == 0;
-    double free_from = -INFINITY;
+    double free_from = -INFINITY, end = 0;
     [[gnu::cleanup(pcs_string_fini)]] struct pcs_string label = {};
 
     fputs("set xtics ()\nset grid xtics\n", out);
     for (int i = 0; i < chart->x_values_n; i++) {
         const double value = chart->x_values[i];
-        if (x->scale == PCS_SCALE_BYTES || is_name)
+        if (x->scale == PCS_SCALE_BYTES || x->scale == PCS_SCALE_RATE || is_name)
             pcs_string_set(&label, "%s", label_at(x, value));
         else
             pcs_string_set(&label, "%.9g", value / unit.size);
         const double centre = width * place_of(axis, value), half = (double)label.length / 2;
         if (!(centre - half < free_from)) {
-            put_tic(pcs_string_text(&label), INT_MAX, value / unit.size, out);
-            free_from = centre + half + 1.5;
+            put_tic(pcs_string_text(&label), INT_MAX, fmax(value, axis->low) / unit.size, out);
+            end = centre + half;
+            free_from = end + 1.5;
         }
     }
+    const int overhang = GSL_MAX(0, (int)((end - width) * PCS_CHARACTER_WIDTH) - page->right - 4);
+    page->right += overhang;
+    page->axis_width -= overhang;
 }
 
 void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page, FILE *out)
@@ -256,9 +267,8 @@ void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page
     }
     const struct numeric_axis axis = choose_axis(chart);
     const struct pcs_axis_unit unit =
-        x->scale == PCS_SCALE_SECONDS ? pcs_axes_time_unit(axis.high)
-        : x->scale == PCS_SCALE_RATE
-            ? (struct pcs_axis_unit){1e9, "GB/s"}
+        x->scale == PCS_SCALE_SECONDS
+            ? pcs_axes_time_unit(axis.high)
             : (struct pcs_axis_unit){1, x->scale == PCS_SCALE_PERCENT ? "%" : ""};
     const double low = axis.low / unit.size, high = axis.high / unit.size, margin = 0.04;
     put_x_label(x, unit, out);
@@ -268,7 +278,10 @@ void pcs_axes_write_x(const struct pcs_chart *chart, struct pcs_panel_page *page
     else
         fprintf(out, "set xrange [%.9g:%.9g]\n", low - margin * (high - low),
                 high + margin * (high - low));
-    put_value_tics(chart, &axis, unit, page->axis_width / PCS_CHARACTER_WIDTH, out);
+    if (axis.is_logarithmic && chart->x_values[0] == 0)
+        fprintf(out, "x_zero = %.15g; set label '//' at first %.9g, graph 0 center front\n", low,
+                sqrt(low * chart->x_values[1] / unit.size));
+    put_value_tics(chart, &axis, unit, page, out);
 }
 
 /* ---- y ------------------------------------------------------------------------------------ */
@@ -317,6 +330,8 @@ static struct pcs_axis_unit y_unit(const struct pcs_chart *chart, double largest
         name = "steps, or updates of servers";
     else if (strcmp(name, "1") == 0)
         name = chart->type->is_speedup ? "×" : "";
+    else if (strcmp(name, chart->type->label) == 0)
+        name = "";
     return (struct pcs_axis_unit){1, name};
 }
 

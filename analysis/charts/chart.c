@@ -8,11 +8,15 @@
 
 #include "analysis/charts/baseline_levels.h"
 #include "analysis/report/speedup_basis.h"
-#include "analysis/results/run_sparse.h"
 #include "sim/base/text/allocate.h"
+#include "sim/base/text/compare.h"
 
 /* The bars of one value fill this share of the distance between two values. */
 #define CLUSTER_WIDTH 0.8
+
+/* These metrics grow with the length of a run. */
+static const char *const totals[] = {"bytes_sent", "messages", "sim_time_s", "sim_time",
+                                     "lost",       "skipped",  NULL};
 
 const struct pcs_chart_type pcs_chart_types[] = {
     {"step-time", "step_time_s", "step time", false, "Step time"},
@@ -33,6 +37,19 @@ const struct pcs_chart_type pcs_chart_types[] = {
     {"bytes-sent", "bytes_sent", "bytes sent", false, "Bytes sent by all ranks in a run"},
     {.name = NULL},
 };
+
+struct pcs_chart_type pcs_chart_type_of(const char *metric, struct pcs_string *label)
+{
+    for (const struct pcs_chart_type *type = pcs_chart_types; type->name; type++) {
+        if (strcmp(type->metric, metric) == 0)
+            return *type;
+    }
+    const bool is_speedup = strcmp(metric, "speedup_time_to_target") == 0;
+    pcs_string_set(label, "%s", is_speedup ? "speedup to the target loss" : "");
+    for (const char *c = metric; !is_speedup && *c && strcmp(c, "_s") != 0; c++)
+        pcs_string_add(label, "%c", *c == '_' ? ' ' : *c);
+    return (struct pcs_chart_type){metric, metric, pcs_string_text(label), is_speedup, ""};
+}
 
 static int compare_points(const void *left, const void *right)
 {
@@ -119,7 +136,7 @@ static const struct pcs_metric *metric_of(const struct pcs_chart *chart,
     if (chart->type->is_speedup &&
         (chart->layout->x.scale == PCS_SCALE_NAMES || chart->layout->report->baseline_key) &&
         pcs_report_is_baseline(chart->layout->report, group))
-        return &one;
+        return isnan(pcs_baseline_speedup(group, chart->type->metric)) ? NULL : &one;
     return pcs_metrics_find(&group->metrics, chart->type->metric);
 }
 
@@ -134,11 +151,9 @@ void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                                 .points = points,
                                 .has_series = PCS_NEW(bool, layout->series.n),
                                 .x_values = PCS_NEW(double, layout->x.levels_n)};
-    const bool is_traffic = strcmp(type->metric, "bytes_sent") == 0;
-    if (!pcs_report_has_metric(report, type->metric) ||
-        (is_traffic && !pcs_runs_have_sparse(report->runs, report->runs_n)))
+    if (!pcs_report_has_metric(report, type->metric))
         return;
-    chart->shows_steps = is_traffic && report->has_unequal_steps;
+    chart->shows_steps = pcs_is_among(type->metric, totals) && report->has_unequal_steps;
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric = metric_of(chart, &report->groups[g]);
@@ -160,6 +175,8 @@ void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
         place_at_baselines(chart);
     qsort(points, (size_t)chart->points_n, sizeof *points, compare_points);
     for (int i = 0, line = 0; i < chart->points_n; i++) {
+        chart->panels_n += i == 0 || points[i].panel != points[i - 1].panel;
+        chart->has_values |= points[i].metric->value != 0;
         line += i == 0 || points[i].panel != points[i - 1].panel ||
                 points[i].series != points[i - 1].series;
         points[i].line = line;

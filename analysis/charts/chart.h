@@ -18,6 +18,9 @@ struct pcs_chart_type {
 /** All types; the last has no name. */
 extern const struct pcs_chart_type pcs_chart_types[];
 
+/** @return the type that draws any metric. It borrows @p metric, and @p label, which it may set. */
+struct pcs_chart_type pcs_chart_type_of(const char *metric, struct pcs_string *label);
+
 struct pcs_chart_point {
     int group, panel, series;
     int line; /**< numbers the pairs of panel and series, from 1 */
@@ -34,6 +37,8 @@ struct pcs_chart {
     bool *has_series;               /**< for each series of the layout */
     double *x_values;               /**< the numbers of the x axis, ascending */
     int x_values_n;
+    int panels_n;    /**< that have points */
+    bool has_values; /**< some are not 0 */
     bool has_voided;
     bool shows_steps; /**< its values are totals of runs whose steps differ */
     double bar_width; /**< 0 if the x axis is numeric */

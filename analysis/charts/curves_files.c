@@ -269,7 +269,7 @@ void pcs_curves_write_script(const struct pcs_curves *curves, enum pcs_curve_typ
     fprintf(out, "\neval find_rows('line', %d)\nset format y '%%g'\nset grid xtics\n",
             curves->report->groups_n);
     types[type].put_axes(curves, out);
-    pcs_panels_put_styles(curves->report, &curves->series, out);
+    pcs_panels_put_styles(curves->report, &curves->series, NULL, out);
     for (int i = 0; i < curves->series.n; i++) {
         if (has_curve(curves, type, i))
             pcs_panels_plan_entry(&page, pcs_classes_label(&curves->series, i));

@@ -13,16 +13,19 @@ struct pcs_chart_layout {
     struct pcs_settings joined; /**< the same keys after pcs_keys_join() */
     struct pcs_dimension x;     /**< a copy of a joined key */
     struct pcs_classes series, panels;
+    bool *gives_lines; /**< for each key: the option `lines` names it */
 };
 
 /**
  * Lay out the groups of a finished report. The layout must be released whatever the result.
  *
- * @param x_key  the key for the x axis; NULL chooses the numeric key with the most values
+ * The report's options `axis` and `lines` choose keys. By default, the x axis is the numeric key
+ * with the most values.
+ *
  * @return 0, or -1 with the error filled
  */
 int pcs_chart_layout_init(struct pcs_chart_layout *layout, const struct pcs_report *report,
-                          const char *x_key, struct pcs_error *error);
+                          struct pcs_error *error);
 void pcs_chart_layout_fini(struct pcs_chart_layout *layout);
 
 #endif

@@ -10,7 +10,7 @@
 #define PADDING 6
 
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
-                           FILE *out)
+                           const bool *is_drawn, FILE *out)
 {
     [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary kinds = {};
     [[gnu::cleanup(pcs_string_fini)]] struct pcs_string list = {};
@@ -26,6 +26,8 @@ void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_cla
         fprintf(out, "series_kind[%d] = ", i + 1);
         pcs_gnuplot_string(pcs_report_common(report, &report->groups[series->first[i]]).kind, out);
         fputc('\n', out);
+        if (is_drawn && !is_drawn[i])
+            fprintf(out, "unseen = unseen . '%d '\n", i + 1);
     }
     fputs("eval set_series_styles\n", out);
 }
@@ -46,7 +48,7 @@ void pcs_panels_arrange(struct pcs_panel_page *page, int n, int columns, int axi
     page->columns = columns;
     page->rows = (n + columns - 1) / columns;
     page->axis_width = axis_width;
-    for (int i = 0; panels->n > 1 && i < panels->n; i++) {
+    for (int i = 0; page->names_panels && i < panels->n; i++) {
         const char *label = pcs_classes_label(panels, i);
         lines = GSL_MAX(lines, pcs_gnuplot_measure(label, panel_title_length(page)).lines);
     }
@@ -58,11 +60,12 @@ struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, c
 {
     struct pcs_panel_page page = {.panels = panels,
                                   .title = title,
+                                  .names_panels = (medium == PCS_AS_FIGURE ? n : panels->n) > 1,
                                   .axis_height = 240,
                                   .left = 96,
                                   .right = 16,
                                   .bottom = 66};
-    const int columns = n <= 3 ? (medium == PCS_ON_PAPER ? 1 : GSL_MAX(n, 1)) : n <= 6 ? 2 : 3;
+    const int columns = n <= 3 ? (medium == PCS_ON_WEB_PAGE ? GSL_MAX(n, 1) : 1) : n <= 6 ? 2 : 3;
     const int width = GSL_MIN(PCS_COLUMN_WIDTH, 2 * PCS_COLUMN_WIDTH / columns);
 
     pcs_panels_arrange(&page, GSL_MIN(n, PCS_PANELS_PER_PAGE), columns,
@@ -87,6 +90,8 @@ static int title_length(const struct pcs_panel_page *page)
 
 static int title_height(const struct pcs_panel_page *page)
 {
+    if (!*page->title)
+        return PADDING;
     return 2 * PADDING +
            PCS_LINE_HEIGHT * pcs_gnuplot_measure(page->title, title_length(page)).lines;
 }
@@ -180,7 +185,7 @@ void pcs_panels_end_page(FILE *out)
 
 void pcs_panels_put_title(const struct pcs_panel_page *page, int panel, FILE *out)
 {
-    if (page->panels->n == 1)
+    if (!page->names_panels)
         return;
     fputs("    set title ", out);
     pcs_gnuplot_wrapped(pcs_classes_label(page->panels, panel), panel_title_length(page), out);

@@ -16,12 +16,14 @@
 #define PCS_VOIDED_ENTRY "voided by a caveat"
 #define PCS_VOIDED_STYLE "with points linecolor rgb black pointtype 2 pointsize 1.6"
 
-/** On paper, up to three panels stand below each other. On a web page, they stand side by side. */
-enum pcs_medium { PCS_ON_PAPER, PCS_ON_WEB_PAGE };
+/** On paper, up to three panels stand below each other. On a web page, they stand side by side.
+ *  A figure is on paper, where its caption takes the place of the title. */
+enum pcs_medium { PCS_ON_PAPER, PCS_ON_WEB_PAGE, PCS_AS_FIGURE };
 
 struct pcs_panel_page {
     const struct pcs_classes *panels;
-    const char *title;
+    const char *title; /**< may be "" */
+    bool names_panels;
     int n; /**< the panels of the first page */
     int columns, rows;
     int axis_width, axis_height;  /**< of one panel */
@@ -33,9 +35,10 @@ struct pcs_panel_page {
     } legend;
 };
 
-/** Define a line style for each series. It has the colour and the marker of the series' kind. */
+/** Define a line style for each series. The first of a kind has that kind's colour and marker.
+ *  @param is_drawn  for each series; NULL if all are */
 void pcs_panels_put_styles(const struct pcs_report *report, const struct pcs_classes *series,
-                           FILE *out);
+                           const bool *is_drawn, FILE *out);
 
 /** @param n  how many of the panels are drawn. The page borrows the other arguments.
  *  @return the usual sizes, which the caller may enlarge for its axes */

@@ -55,7 +55,7 @@ static void write_participation(const struct pcs_tally *tally, FILE *out)
 
 static bool has_staleness(const struct pcs_tally *tally)
 {
-    return tally->taken > 0;
+    return tally->taken > 0 && tally->figures.staleness_max > 0;
 }
 
 static void write_staleness(const struct pcs_tally *tally, FILE *out)

@@ -41,8 +41,8 @@ class Figure(Case):
 
     def test_each_caveat_is_named_once(self):
         header, *rows = self.report(STUDY).splitlines()
-        header = header.rsplit(",", 3)[0]
-        rows = [row.rsplit(",", 4)[0] + "," for row in rows]
+        header = header.rsplit(",", 6)[0]
+        rows = [row.rsplit(",", 7)[0] + "," for row in rows]
         self.assertNotIn("Caveats", self.plot("\n".join([header, *rows])))
         rows[7] += "short-run"
         rows[-1] += "short-run diverged"

@@ -109,14 +109,14 @@ void pcs_page_plots_put_map(const struct pcs_page_plots *plots, FILE *out)
         put_plot(plots->items, out);
 }
 
-void pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out)
+bool pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out)
 {
     bool has_images = false;
 
     for (int i = 0; i < plots->n; i++)
         has_images |= plots->items[i].image != NULL;
     if (!has_images && !plots->absence)
-        return;
+        return false;
     pcs_page_element(out, "h2", "Plots");
     if (plots->absence)
         pcs_page_element(out, "p", "%s", plots->absence);
@@ -128,4 +128,5 @@ void pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out)
         pcs_page_element(out, "p class=\"note\"",
                          "With --plots DIR, pcollsim report writes these and other plots as files, "
                          "each with its script and data.");
+    return true;
 }

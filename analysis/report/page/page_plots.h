@@ -34,7 +34,8 @@ void pcs_page_plots_fini(struct pcs_page_plots *plots);
 /** Write the map, if there is one. It stands before the table. */
 void pcs_page_plots_put_map(const struct pcs_page_plots *plots, FILE *out);
 
-/** Write the other images as a part of the page. Nothing in them can run or be fetched. */
-void pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out);
+/** Write the other images as a part of the page. Nothing in them can run or be fetched.
+ *  @return whether there is such a part */
+bool pcs_page_plots_put(const struct pcs_page_plots *plots, FILE *out);
 
 #endif

@@ -1,5 +1,5 @@
 /*
- * A table of texts, for a terminal or as markdown.
+ * A table of texts, for a terminal, as markdown or for LaTeX.
  */
 #ifndef PCS_TEXT_TEXT_TABLE_H
 #define PCS_TEXT_TEXT_TABLE_H
@@ -29,5 +29,8 @@ void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
 
 /** Write the table as text, which fits the terminal if there is one, or as markdown. Release it. */
 void pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out);
+
+/** Write the table as a `tabular` with the rules of booktabs. Release it. */
+void pcs_text_table_write_latex(struct pcs_text_table *table, FILE *out);
 
 #endif

@@ -1,11 +1,12 @@
 #include "sim/cli/report/report_html.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "analysis/report/page/report_page.h"
+#include "sim/base/system/file.h"
 #include "sim/base/system/path.h"
 #include "sim/base/text/allocate.h"
 #include "sim/cli/report/report_plots.h"
@@ -14,30 +15,16 @@
 /* A larger SVG file gives way to the PNG file, whose size does not grow with the points. */
 #define SVG_SIZE_MAX 200000
 
-static enum pcs_plots_outcome fail(void)
-{
-    if (errno == ENOMEM)
-        pcs_exit_without_memory();
-    return PCS_PLOTS_FAILED;
-}
-
 /** Read the image of a plot. A plot for which the report has no data has no file. */
 static enum pcs_plots_outcome load(struct pcs_page_plot *plot, const char *folder,
                                    const char *format)
 {
-    FILE *in = fopen(pcs_path("%s/%s.%s", folder, plot->name, format).text, "re");
-    struct stat status;
+    size_t size = 0;
+    char *image =
+        pcs_file_load(pcs_path("%s/%s.%s", folder, plot->name, format).text, INT_MAX, &size);
 
-    if (!in)
-        return errno == ENOENT ? PCS_PLOTS_DRAWN : fail();
-    const size_t size = fstat(fileno(in), &status) == 0 ? (size_t)status.st_size : 0;
-    char *image = PCS_NEW(char, size + 1);
-    const bool is_read = size > 0 && fread(image, 1, size, in) == size;
-    fclose(in);
-    if (!is_read) {
-        free(image);
-        return PCS_PLOTS_FAILED;
-    }
+    if (!image)
+        return errno == ENOENT ? PCS_PLOTS_DRAWN : PCS_PLOTS_FAILED;
     free(plot->image);
     plot->image = image;
     plot->size = size;
@@ -99,7 +86,9 @@ static enum pcs_plots_outcome draw_in_temporary_folder(const struct pcs_report *
         pcs_folder_remove(folder);
         free(folder);
     } else {
-        outcome = fail();
+        if (errno == ENOMEM)
+            pcs_exit_without_memory();
+        outcome = PCS_PLOTS_FAILED;
         fprintf(stderr, "pcollsim report: %s; set TMPDIR to a writable directory for the plots\n",
                 error.text);
     }

@@ -4,7 +4,7 @@
 #ifndef PCS_CLI_REPORT_REPORT_PLOTS_H
 #define PCS_CLI_REPORT_REPORT_PLOTS_H
 
-#include "analysis/report/report.h"
+#include "analysis/charts/chart.h"
 #include "sim/cli/report/plotting.h"
 #include "sim/run/signals.h"
 
@@ -16,6 +16,9 @@
  */
 int pcs_report_plots(const struct pcs_report *report, const char *path,
                      const struct pcs_signals *signals);
+
+/** Write the data and the script of a chart that has points, and queue it. */
+bool pcs_report_plot_chart(struct pcs_plotting *plotting, const struct pcs_chart *chart);
 
 enum pcs_plots_outcome {
     PCS_PLOTS_DRAWN,

@@ -6,13 +6,21 @@
 
 #include <stdio.h>
 
-#include "analysis/report/report.h"
+#include "analysis/report/view/report_view.h"
+#include "sim/base/text/text_table.h"
+
+typedef void pcs_table_writer(struct pcs_text_table *table, FILE *out);
+
+/** Write the first rows of a view's table. */
+void pcs_report_write_table(const struct pcs_report *report, const struct pcs_report_view *view,
+                            int rows_n, pcs_table_writer *write, FILE *out);
 
 /** Print the report, for the width of the terminal. @return 0, as all formats of a report do */
 int pcs_report_print(const struct pcs_report *report, FILE *out);
 
-/** Print only what a CSV cannot show: uncorrected goodput, and why a finding is void. */
-void pcs_report_warn(const struct pcs_report *report, FILE *out);
+/** Print only what a file cannot show: uncorrected goodput, and why a finding is void.
+ *  @param names_caveats  the file names them, as a CSV does; otherwise the decisive ones follow */
+void pcs_report_warn(const struct pcs_report *report, bool names_caveats, FILE *out);
 
 /**
  * Print a report on FOLDER/summary.csv, or on a sweep's FOLDER/results.csv, to stdout. Blocks.

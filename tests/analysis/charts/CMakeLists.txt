@@ -14,3 +14,4 @@ pcs_add_python_test(step_times.py PARTS report INTEGRATION SANITIZED_LONG TIMEOU
 pcs_add_python_test(viewers.py PARTS report INTEGRATION TIMEOUT 600)
 pcs_add_python_test(confounded_keys.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)
 pcs_add_python_test(shared_pages.py PARTS report SANITIZED_LONG TIMEOUT 600)
+pcs_add_python_test(figures.py PARTS report SANITIZED_LONG QUICK TIMEOUT 600)

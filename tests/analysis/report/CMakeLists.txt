@@ -45,3 +45,5 @@ pcs_add_python_test(where_ids.py:long PARTS report scenario LONG TIMEOUT 1800
 pcs_add_python_test(saved_reports.py PARTS report SANITIZED_LONG)
 pcs_add_python_test(any_baseline.py PARTS report SANITIZED_LONG TIMEOUT 600)
 pcs_add_python_test(waiting.py PARTS report compare rounds SANITIZED_LONG QUICK TIMEOUT 600)
+pcs_add_python_test(documents.py PARTS report SANITIZED_LONG CASES Tables)
+pcs_add_python_test(documents.py:latex PARTS report LONG CASES Latex)

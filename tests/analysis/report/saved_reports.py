@@ -17,8 +17,8 @@ class SavedReports(Case):
         expected = self.told("report", folder, "--partial")
         paths = [Path(folder, name) for name in NAMES if not Path(folder, name).exists()]
         for path in paths:
-            for options in [], ["--format=csv"], ["--format=html"]:
-                self.pcollsim("report", folder, "-o", path, *options)
+            for form in "table", "wide", "csv", "html", "tex", "md":
+                self.pcollsim("report", folder, "-o", path, "--format", form)
                 self.assertEqual(self.told("report", folder, "--partial"), expected, path)
         for path in paths:
             path.unlink()

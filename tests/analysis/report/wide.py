@@ -26,7 +26,8 @@ class Wide(Case):
         self.sweep(JOB, {**KINDS, "ranks": [4, 8], "collective.bytes": ["1KiB"]}, repeat=3)
         header, rows = self.wide("sweep")
         self.assertEqual(header, ["kind", "ranks", "collective.bytes", "runs", *triples(*METRICS),
-                                  "collective.bytes_B", "caveats", *triples("staleness_p99")])
+                                  "collective.bytes_B", "caveats",
+                                  *triples("staleness_p99", "counted_share")])
         self.assertEqual([(row["kind"], row["ranks"], row["runs"], row["collective.bytes_B"])
                           for row in rows],
                          [(kind, n, "3", "1024") for kind in ("sync", "solo") for n in "48"])
@@ -53,7 +54,7 @@ class Wide(Case):
             self.sweep(scenario, KINDS, name=name)
             header, rows = self.wide(name)
             self.assertEqual(header, ["kind", "runs", *triples(*METRICS, *added), "caveats",
-                                      *triples("staleness_p99")])
+                                      *triples("staleness_p99", "counted_share")])
         self.assertEqual([(row["target_missed"], row["speedup_time_to_target"]) for row in rows],
                          [("1", ""), ("1", "")])
 

@@ -50,6 +50,19 @@ class Frames(Case):
         with self.assertRaisesRegex(pcollsim.Error, "--keep-runs"):
             pcollsim.report(sweep.path, warmup=2)
 
+    def test_a_figure_and_a_table_of_a_sweep_over_endings(self):
+        sweep = pcollsim.sweep(JOB, vary={"kind": ["sync", "solo"], "bytes": [64, 128]},
+                               zip={"reduce": ["1ns", "2ns"]}, set={"take": "1ns"})
+        self.assertLessEqual({"collective.bytes", "costs.reduce"}, set(sweep.runs))
+        pcollsim.report(sweep, plot="goodput", axis="bytes", lines=["kind", "reduce"],
+                        output="goodput.svg")
+        pcollsim.report(sweep, output="table.tex")
+        with open("goodput.svg") as figure, open("table.tex") as table:
+            self.assertIn("solo, reduce = 2ns", figure.read())
+            self.assertIn("\\toprule", table.read())
+        with self.assertRaisesRegex(pcollsim.Error, "expected one of .*goodput"):
+            pcollsim.report(sweep, plot="godput", output="other.svg")
+
     def test_a_report_takes_any_baseline(self):
         sweep = pcollsim.sweep(JOB, vary={"collective.kind": ["sync", "solo"], "ranks": [2, 4]})
         for baseline, column, value in (({"ranks": numpy.int64(4)}, "ranks", 4),

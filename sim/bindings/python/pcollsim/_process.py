@@ -81,11 +81,15 @@ def call(arguments: list[str], attend: Optional[Callable[[Process], None]] = Non
     return Output(results, messages)
 
 
+def find_notices(stderr: str) -> list[Warning]:
+    return [UserWarning(line.strip()) for line in stderr.splitlines() if NOTICE.search(line)]
+
+
 def take_notices(stderr: str) -> list[Warning]:
     """Returns the program's warnings and notes. The other lines are a policy's, and are printed."""
     lines = stderr.splitlines(keepends=True)
     sys.stderr.writelines(line for line in lines if not NOTICE.search(line))
-    return [UserWarning(line.strip()) for line in lines if NOTICE.search(line)]
+    return find_notices(stderr)
 
 
 def find_altered_baseline(stderr: str) -> list[Warning]:

@@ -25,6 +25,11 @@ static inline bool pcs_data_has_files(const struct pcs_data_digest *digest)
 int pcs_data_files_visit(const struct pcs_scenario *scenario,
                          int (*visit)(void *context, const char *path), void *context);
 
+/** List a policy's file and the Python modules that it imports, directly or not, from its own
+ *  folder or from a directory in PYTHONPATH that holds no installed packages. Blocks.
+ *  @param names  an empty list, which gets the name of each file from that folder or directory */
+void pcs_policy_files_find(const char *path, struct pcs_words *paths, struct pcs_words *names);
+
 /** The SHA-256 of a file in hexadecimal digits; "" if the file is unreadable. */
 struct pcs_file_hash {
     char text[65];

@@ -16,4 +16,9 @@
 char *pcs_sweep_standalone_text(const struct pcs_sweep *sweep, const char *directory,
                                 struct pcs_error *error);
 
+/** @return what that file has for a @p name that is relative to the directory @p start. It is
+ *  absolute if the named file is unlikely to move with @p directory. Blocks. */
+struct pcs_file_path pcs_sweep_stored_name(const char *directory, const char *start,
+                                           const char *name);
+
 #endif

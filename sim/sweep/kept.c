@@ -23,11 +23,18 @@ static int put_contents(const void *context, FILE *out)
     return fwrite(contents->bytes, 1, contents->length, out) == contents->length ? 0 : -1;
 }
 
+enum pcs_status pcs_keep_as(const char *path, const char *bytes, size_t length, const char *model,
+                            struct pcs_error *error)
+{
+    return pcs_output_files_write(
+        &(struct pcs_output){path, put_contents, &(struct contents){bytes, length}, model}, 1,
+        error);
+}
+
 enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *bytes,
                               size_t length, const struct pcs_notices *notices,
                               struct pcs_error *error)
 {
-    const struct contents contents = {bytes, length};
     const struct pcs_file_path original = pcs_path("%s/%s", folder, name);
     const int stem = (int)strcspn(name, ".");
     struct pcs_file_path copy;
@@ -40,9 +47,7 @@ enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *
         if (pcs_file_has_contents(copy.text, bytes, length))
             return PCS_OK;
     }
-    if (pcs_output_files_write(
-            &(struct pcs_output){copy.text, put_contents, &contents, original.text}, 1, error) !=
-        PCS_OK)
+    if (pcs_keep_as(copy.text, bytes, length, original.text, error) != PCS_OK)
         return PCS_FAILED;
     if (notices)
         pcs_notify(notices,

@@ -11,6 +11,10 @@
 #include "sim/base/system/path.h"
 #include "sim/base/text/notice.h"
 
+/** Write @p length bytes to @p path, with the permissions of the file @p model. Blocks. */
+enum pcs_status pcs_keep_as(const char *path, const char *bytes, size_t length, const char *model,
+                            struct pcs_error *error);
+
 /** Keep @p length bytes as an earlier form of the file @p name. Blocks.
  *  @param notices  are told the name of a new copy; or NULL */
 enum pcs_status pcs_keep_text(const char *folder, const char *name, const char *bytes,

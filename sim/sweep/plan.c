@@ -203,6 +203,12 @@ int pcs_plan_scenario(const struct pcs_plan *plan, const struct pcs_planned_run 
     return 0;
 }
 
+static int add_path(void *paths, const char *path)
+{
+    pcs_dictionary_add_text(paths, path);
+    return 0;
+}
+
 /**
  * Add the runs of a combination, one for each seed, as far as they read the same files.
  *
@@ -231,6 +237,9 @@ static enum pcs_status add_seeds(struct pcs_plan *plan, uint64_t *next,
         pcs_scenario_fini(&scenario);
         return refuse(plan, index);
     }
+    for (int i = 0; i < scenario.seed_files.inputs.items_n; i++)
+        pcs_dictionary_add_text(&plan->inputs, scenario.seed_files.inputs.items[i]);
+    pcs_data_files_visit(&scenario, add_path, &plan->read_files);
     plan->writes_folders |= scenario.has_messages;
     plan->has_policy |= scenario.collective.policy != NULL;
     struct pcs_planned_run model = {.data = pcs_data_digest(&scenario),
@@ -326,6 +335,8 @@ void pcs_plan_fini(struct pcs_plan *plan)
     pcs_spellings_fini(&plan->spellings);
     pcs_dictionary_fini(&plan->clusters);
     pcs_dictionary_fini(&plan->labels);
+    pcs_dictionary_fini(&plan->inputs);
+    pcs_dictionary_fini(&plan->read_files);
     pcs_dictionary_fini(&plan->simgrid_options);
     pcs_launcher_options_fini(&plan->launcher);
     for (int i = 0; i < plan->alias_ids.n; i++)

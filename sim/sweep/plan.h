@@ -77,6 +77,8 @@ struct pcs_plan {
     struct pcs_dictionary alias_ids; /**< numbered like the aliases */
     struct pcs_dictionary clusters;  /**< the distinct texts of clusters.h */
     struct pcs_dictionary labels;    /**< of the policies */
+    struct pcs_dictionary inputs;    /**< of all runs, as in struct pcs_seed_files */
+    struct pcs_dictionary read_files; /**< the paths of all data files */
     struct pcs_launcher_options launcher;
     struct pcs_dictionary simgrid_options; /**< what the launcher changes on each platform */
     struct pcs_sweep_audit audit;   /**< owns the values that differ from those in the file */

@@ -2,6 +2,7 @@
 
 #include "sim/base/version/result_names.h"
 #include "sim/run/policy/source.h"
+#include "sim/scenario/input_copy.h"
 
 void pcs_policy_runs_add_keys(struct pcs_plan *plan)
 {
@@ -51,9 +52,12 @@ enum pcs_status pcs_policy_runs_check_file(const struct pcs_plan *plan, struct p
         n += plan->runs[i].is_selected && plan->runs[i].has_policy;
     if (n == 0)
         return PCS_OK;
+    const struct pcs_file_path folder = pcs_path_directory(plan->sweep->root->place.source->name);
+    struct pcs_input_copy copy = {};
+    const bool has_copy = pcs_input_copy_find(folder.text, PCS_POLICY_INPUT, &copy);
     return PCS_REFUSE(
         error,
         "%zu runs with collective.policy are still to do, and a sweep file cannot start a program; "
-        "expected --policy FILE or the variable " PCS_POLICY_VARIABLE,
-        n);
+        "expected --policy FILE or the variable " PCS_POLICY_VARIABLE "%s%s",
+        n, has_copy ? "; the folder's copy of its last policy is " : "", copy.path.text);
 }

@@ -16,9 +16,9 @@ enum pcs_sweep_author pcs_stored_sweep_author(const char *path, bool *is_unedite
 bool pcs_stored_sweep_is_other(const struct pcs_plan *plan, const char *folder);
 
 /**
- * Store a sweep in the request's folder. A file of the user's stays, and so does a link or a
- * read-only file. That of an earlier sweep is kept. If no file can describe this sweep, a notice
- * says why. Blocks.
+ * Store a sweep and its inputs in the request's folder. A file of the user's stays, and so does a
+ * link or a read-only file. That of an earlier sweep is kept. If no file can describe this sweep, a
+ * notice says why. Blocks.
  *
  * @return PCS_OK or PCS_FAILED
  */

@@ -10,6 +10,7 @@ pcs_add_python_test(random_files.py:long PARTS sweep scenario LONG TIMEOUT 1500 
 # Folders as operands, and the sweep file that a folder stores.
 pcs_add_python_test(file_cells.py PARTS sweep report SANITIZED)
 pcs_add_python_test(folders.py PARTS sweep scenario store SANITIZED INTEGRATION)
+pcs_add_python_test(stands_alone.py PARTS sweep scenario store policies SANITIZED)
 pcs_add_python_test(stored_sweep.py PARTS sweep scenario SANITIZED_LONG INTEGRATION)
 
 pcs_add_criterion_test(sweep.c PARTS sweep SANITIZED HELPERS scenario_file.c LIBS pcs_scenario)

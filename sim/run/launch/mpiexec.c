@@ -84,7 +84,8 @@ static char *relaying_line_of(const struct pcs_scenario *scenario)
 static int write_files(const struct pcs_scenario *scenario, const char *folder,
                        struct pcs_error *error)
 {
-    return pcs_launch_write_file(scenario, folder, PCS_SCENARIO_YAML, pcs_scenario_print, error);
+    return pcs_launch_write_file(scenario, folder, PCS_SCENARIO_YAML, pcs_scenario_print_runnable,
+                                 error);
 }
 
 /* @return what of a scenario needs ranks that share memory; NULL: nothing */

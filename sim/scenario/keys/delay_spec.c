@@ -404,10 +404,10 @@ int pcs_delay_spec_parse_for_seed(const char *text, uint64_t seed, struct pcs_de
     if (root &&
         pcs_node_expect(root, PCS_NODE_MAPPING,
                         "a delay model such as {distribution: constant, value: 1ms}", error) == 0) {
-        pcs_seed_files_expand(&files, &document, root);
-        rc = pcs_delay_spec_read("model", root, NULL, spec, error);
+        if (pcs_seed_files_expand(&files, &document, root, NULL, error) == 0)
+            rc = pcs_delay_spec_read("model", root, NULL, spec, error);
     }
-    pcs_words_fini(&files.names);
+    pcs_seed_files_fini(&files);
     pcs_document_fini(&document);
     return rc;
 }

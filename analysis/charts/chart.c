@@ -157,15 +157,17 @@ void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric = metric_of(chart, &report->groups[g]);
-        if (metric && isfinite(metric->value))
+        const bool is_baseline = pcs_report_is_baseline(report, &report->groups[g]);
+        if (!metric || !isfinite(metric->value))
+            chart->missing_n += !(type->is_speedup && is_baseline);
+        else
             points[chart->points_n++] = (struct pcs_chart_point){
                 .group = g,
                 .panel = layout->panels.of[g],
                 .series = layout->series.of[g],
                 .x = pcs_dimension_level(&layout->x, g)->number,
                 .metric = metric,
-                .is_voided = type->is_speedup &&
-                             !pcs_report_is_baseline(report, &report->groups[g]) &&
+                .is_voided = type->is_speedup && !is_baseline &&
                              pcs_report_caveats(report, &report->groups[g], PCS_CAVEAT_VOIDING),
             };
     }

@@ -38,6 +38,7 @@ struct pcs_chart {
     double *x_values;               /**< the numbers of the x axis, ascending */
     int x_values_n;
     int panels_n;    /**< that have points */
+    int missing_n;   /**< groups without a point, other than the baselines of a speedup */
     bool has_values; /**< some are not 0 */
     bool has_voided;
     bool shows_steps; /**< its values are totals of runs whose steps differ */

@@ -72,7 +72,7 @@ static void print_grid(const struct pcs_map *map, int panel, const char *corner,
         for (int column = 0; column < map->x.n; column++)
             pcs_text_table_put(&table, "%s", pcs_map_cell(map, panel, column, row).text);
     }
-    pcs_text_table_write(&table, false, out);
+    pcs_text_table_write(&table, PCS_AS_TEXT, out);
 }
 
 void pcs_map_print(const struct pcs_map *map, FILE *out)

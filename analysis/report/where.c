@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <sys/param.h>
 
-#include "analysis/labels/key_ending.h"
 #include "analysis/report/unchanged_runs.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/compare.h"
 #include "sim/base/text/dictionary.h"
+#include "sim/scenario/keys/endings.h"
 #include "sim/scenario/keys/names.h"
 #include "sim/scenario/keys/same_values.h"
 #include "sim/scenario/load.h"
@@ -48,7 +48,7 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++)
         room++;
-    [[gnu::cleanup(pcs_free)]] struct pcs_dimension *keys = PCS_NEW(struct pcs_dimension, room);
+    [[gnu::cleanup(pcs_free)]] struct pcs_named_key *keys = PCS_NEW(struct pcs_named_key, room);
     const bool is_whole = pcs_dictionary_find(all, word, strlen(word)) >= 0;
     int found = is_whole ? 0 : pcs_report_complete_key(report, &varied, error);
     for (int i = 0; i < all->n; i++) {
@@ -57,14 +57,14 @@ static int find_key(const struct pcs_report *report, const struct pcs_dictionary
             keys[n++].key = key;
     }
     if (found == 0)
-        found = pcs_key_find_by_ending(keys, n, word, error);
+        found = pcs_ending_find(keys, n, word, error);
     if (found == n && (pcs_key_is_section(word) || pcs_key_containing(word)))
         return 0;
     if (found == n) { /* All runs may have the key's default, which they do not store. */
         n = 0;
         for (const struct pcs_key *key = pcs_keys(); key->path; key++)
             keys[n++].key = key->path;
-        found = pcs_key_find_by_ending(keys, n, word, error);
+        found = pcs_ending_find(keys, n, word, error);
     }
     if (found == n)
         found = pcs_error_at(error, condition->values->place,

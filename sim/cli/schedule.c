@@ -104,7 +104,7 @@ static void print_loads(const struct pcoll_schedule_table *table, uint64_t bytes
         pcs_text_table_put(&text, "%.0f", (double)load.blocks_received * block_bytes);
         pcs_text_table_put(&text, "%.3f", (double)load.blocks_sent / table->blocks);
     }
-    pcs_text_table_write(&text, false, stdout);
+    pcs_text_table_write(&text, PCS_AS_TEXT, stdout);
 }
 
 static int refuse_unknown(const char *operand)

@@ -27,10 +27,10 @@ struct pcs_text_table {
 void pcs_text_table_put(struct pcs_text_table *table, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/** Write the table as text, which fits the terminal if there is one, or as markdown. Release it. */
-void pcs_text_table_write(struct pcs_text_table *table, bool is_markdown, FILE *out);
+/** Text fits the terminal if there is one. LaTeX gets a `tabular` with the rules of booktabs. */
+enum pcs_table_form { PCS_AS_TEXT, PCS_AS_MARKDOWN, PCS_AS_LATEX };
 
-/** Write the table as a `tabular` with the rules of booktabs. Release it. */
-void pcs_text_table_write_latex(struct pcs_text_table *table, FILE *out);
+/** Write the table, and release it. */
+void pcs_text_table_write(struct pcs_text_table *table, enum pcs_table_form form, FILE *out);
 
 #endif

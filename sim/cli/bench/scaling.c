@@ -183,7 +183,8 @@ static void print_table(const struct suite *suite)
         if (suite->request->baseline)
             put_baseline(row, &table);
     }
-    pcs_text_table_write(&table, suite->request->is_markdown, stdout);
+    pcs_text_table_write(&table, suite->request->is_markdown ? PCS_AS_MARKDOWN : PCS_AS_TEXT,
+                         stdout);
 }
 
 static void print_announcements(const struct suite *suite)

@@ -4,7 +4,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/report/speedup_basis.h"
 #include "sim/base/system/file.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
@@ -33,25 +32,6 @@ static int refuse_metric(const struct pcs_report *report, const char *name)
     return PCS_EXIT_BAD;
 }
 
-/* Nobody would see that a figure covers only some of the settings. */
-static void mention_missing(const struct pcs_chart *chart)
-{
-    const struct pcs_report *report = chart->layout->report;
-    const bool is_speedup = chart->type->is_speedup;
-    int expected = 0, drawn = 0;
-
-    for (int g = 0; g < report->groups_n; g++)
-        expected += !is_speedup || !pcs_report_is_baseline(report, &report->groups[g]);
-    for (int i = 0; i < chart->points_n; i++)
-        drawn +=
-            !is_speedup || !pcs_report_is_baseline(report, &report->groups[chart->points[i].group]);
-    if (drawn < expected)
-        fprintf(stderr,
-                "pcollsim report: note: the figure leaves out %d of %d settings, which have no "
-                "finite %s\n",
-                expected - drawn, expected, chart->type->metric);
-}
-
 static int copy_image(const void *path, FILE *out)
 {
     size_t size = 0;
@@ -60,7 +40,7 @@ static int copy_image(const void *path, FILE *out)
     return image && fwrite(image, 1, size, out) == size ? 0 : -1;
 }
 
-static int draw(const struct pcs_chart *chart, const struct pcs_figure_request *request,
+static int draw(const struct pcs_chart *chart, const char *path, const char *format,
                 const struct pcs_signals *signals)
 {
     struct pcs_error error;
@@ -75,26 +55,26 @@ static int draw(const struct pcs_chart *chart, const struct pcs_figure_request *
         .report = chart->layout->report,
         .signals = signals,
         .directory = {.path = folder, .staging = pcs_path("%s", folder)},
-        .selection = &(struct pcs_plot_selection){.format = request->format},
+        .selection = &(struct pcs_plot_selection){.format = format},
         .medium = PCS_AS_FIGURE};
     const bool is_good = pcs_report_plot_chart(&plotting, chart) && pcs_plotting_draw(&plotting);
     if (plotting.lacks_gnuplot)
         pcs_plotting_fail("--plot needs gnuplot (Debian package gnuplot-nox)");
     else if (is_good)
-        code = pcs_cli_write("report", request->path, copy_image,
-                             pcs_path("%s/%s.%s", folder, chart->type->name, request->format).text);
+        code = pcs_cli_write("report", path, copy_image,
+                             pcs_path("%s/%s.%s", folder, chart->type->name, format).text);
     pcs_plot_queue_fini(&plotting.queue);
     pcs_folder_remove(folder);
     return code;
 }
 
-int pcs_report_figure(const struct pcs_report *report, const struct pcs_figure_request *request,
-                      const struct pcs_signals *signals)
+int pcs_report_figure(const struct pcs_report *report, const char *metric, const char *path,
+                      const char *format, const struct pcs_signals *signals)
 {
     [[gnu::cleanup(pcs_string_fini)]] struct pcs_string label = {};
     [[gnu::cleanup(pcs_chart_layout_fini)]] struct pcs_chart_layout layout;
     [[gnu::cleanup(pcs_chart_fini)]] struct pcs_chart chart = {};
-    const struct pcs_chart_type type = pcs_chart_type_of(request->metric, &label);
+    const struct pcs_chart_type type = pcs_chart_type_of(metric, &label);
     struct pcs_error error;
 
     if (pcs_chart_layout_init(&layout, report, &error) < 0) {
@@ -103,7 +83,7 @@ int pcs_report_figure(const struct pcs_report *report, const struct pcs_figure_r
     }
     pcs_chart_init(&chart, &type, &layout);
     if (chart.points_n == 0)
-        return refuse_metric(report, request->metric);
+        return refuse_metric(report, metric);
     if (chart.panels_n > PCS_PANELS_PER_PAGE) {
         fprintf(stderr,
                 "pcollsim report: the figure would have %d panels; expected at most %d, so select "
@@ -111,6 +91,10 @@ int pcs_report_figure(const struct pcs_report *report, const struct pcs_figure_r
                 chart.panels_n, PCS_PANELS_PER_PAGE);
         return PCS_EXIT_BAD;
     }
-    mention_missing(&chart);
-    return draw(&chart, request, signals);
+    if (chart.missing_n > 0)
+        fprintf(stderr,
+                "pcollsim report: note: the figure leaves out %d of %d settings, which have no "
+                "finite %s\n",
+                chart.missing_n, report->groups_n, metric);
+    return draw(&chart, path, format, signals);
 }

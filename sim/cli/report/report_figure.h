@@ -11,14 +11,9 @@
  *  tells cairo's from a paper that TeX has set. */
 #define PCS_FIGURE_SIGNATURE "^%PDF-[^\n]*\n%\xb5\xed\xae\xfb|^.PNG\r\n|<desc>Produced by GNUPLOT"
 
-struct pcs_figure_request {
-    const char *metric;
-    const char *format; /**< "pdf", "svg" or "png" */
-    const char *path;
-};
-
-/** @param signals  held by the caller. @return an exit code, after a message if it is bad */
-int pcs_report_figure(const struct pcs_report *report, const struct pcs_figure_request *request,
-                      const struct pcs_signals *signals);
+/** @param format  "pdf", "svg" or "png". @param signals  held by the caller
+ *  @return an exit code, after a message if it is bad */
+int pcs_report_figure(const struct pcs_report *report, const char *metric, const char *path,
+                      const char *format, const struct pcs_signals *signals);
 
 #endif

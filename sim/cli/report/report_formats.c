@@ -6,7 +6,6 @@
 
 #include "analysis/report/report_wide.h"
 #include "sim/cli/command.h"
-#include "sim/cli/report/report_documents.h"
 #include "sim/cli/report/report_html.h"
 #include "sim/cli/report/report_table.h"
 
@@ -52,35 +51,36 @@ static const struct pcs_report_format *find_named(const char *name)
     return format;
 }
 
-const struct pcs_report_format *pcs_report_format_choose(struct pcs_format_request request)
+const struct pcs_report_format *pcs_report_format_choose(const char *name, const char *output,
+                                                         const char *plot, bool detail)
 {
-    const char *extension = pcs_report_extension(request.output);
+    const char *extension = pcs_report_extension(output);
     const struct pcs_report_format *format = formats;
 
     while (format->name && !is_listed(extension, format->extensions))
         format++;
     const bool is_image = format->name && !format->write;
-    if (request.plot)
-        return is_image && !request.format
+    if (plot)
+        return is_image && !name
                    ? format
                    : REFUSE("--plot draws one figure; expected -o FILE.pdf, FILE.svg or FILE.png, "
                             "and no --format");
-    if (request.format && !find_named(request.format)->write)
+    if (name && !find_named(name)->write)
         return REFUSE("--format %s; expected table, csv, wide, html, tex or md; for an image, use "
                       "--plot METRIC -o FILE.pdf",
-                      request.format);
+                      name);
     if (is_image)
         return REFUSE("-o %s: a report is text; for a figure, add --plot METRIC, such as --plot "
                       "speedup_goodput, or use --plots DIR",
-                      request.output);
-    if (is_listed(extension, foreign) || (!format->name && !request.format))
+                      output);
+    if (is_listed(extension, foreign) || (!format->name && !name))
         return REFUSE("-o %s: a report is no .%s file; expected .csv, .html, .tex, .md or .txt, or "
                       ".pdf, .svg or .png with --plot%s",
-                      request.output, extension,
+                      output, extension,
                       strcasecmp(extension, "gz") == 0 ? "; to compress it, pipe it into gzip"
                       : is_listed(extension, foreign)  ? ""
                                                        : "; --format allows another name");
-    if (request.format)
-        return find_named(request.format);
-    return request.detail && format->write == pcs_report_wide ? find_named("csv") : format;
+    if (name)
+        return find_named(name);
+    return detail && format->write == pcs_report_wide ? find_named("csv") : format;
 }

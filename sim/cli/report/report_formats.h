@@ -15,14 +15,10 @@ struct pcs_report_format {
     int (*write)(const struct pcs_report *report, FILE *out);
 };
 
-/** The texts are those of the options, or NULL. */
-struct pcs_format_request {
-    const char *format, *output, *plot;
-    bool detail;
-};
-
-/** @return the format, or NULL after a message about the usage */
-const struct pcs_report_format *pcs_report_format_choose(struct pcs_format_request request);
+/** The arguments are the options --format, -o, --plot and --detail; texts may be NULL.
+ *  @return the format, or NULL after a message about the usage */
+const struct pcs_report_format *pcs_report_format_choose(const char *name, const char *output,
+                                                         const char *plot, bool detail);
 
 /** @return what follows the last dot in a file's name, or "". A number, as in sigma-0.3, is none.
  */

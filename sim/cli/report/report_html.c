@@ -25,6 +25,10 @@ static enum pcs_plots_outcome load(struct pcs_page_plot *plot, const char *folde
 
     if (!image)
         return errno == ENOENT ? PCS_PLOTS_DRAWN : PCS_PLOTS_FAILED;
+    if (size == 0) {
+        free(image);
+        return PCS_PLOTS_FAILED;
+    }
     free(plot->image);
     plot->image = image;
     plot->size = size;

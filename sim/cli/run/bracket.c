@@ -124,7 +124,7 @@ static void print_main_figures(const struct bracket *bracket)
     put_row(&table, "step time", "s", (double[]){pcs_job_step_s(a), pcs_job_step_s(b)});
     put_row(&table, "call latency", "s", (double[]){a->latency_mean_s, b->latency_mean_s});
     put_row(&table, "mean staleness", "steps", (double[]){a->staleness_mean, b->staleness_mean});
-    pcs_text_table_write(&table, false, stdout);
+    pcs_text_table_write(&table, PCS_AS_TEXT, stdout);
 }
 
 static void print(const struct bracket *bracket)
@@ -149,7 +149,7 @@ static void print(const struct bracket *bracket)
            is_tree(bracket->how->scenario) ? "trees" : "renderings");
     print_main_figures(bracket);
     puts("\nThe columns of summary.csv follow; `pcollsim info figures` explains them.");
-    pcs_text_table_write(&table, false, stdout);
+    pcs_text_table_write(&table, PCS_AS_TEXT, stdout);
 }
 
 int pcs_bracket_run(const struct pcs_execution *how, bool is_quiet)

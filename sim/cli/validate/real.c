@@ -55,7 +55,7 @@ static void print_table(const struct run *runs)
             pcs_text_table_put(&table, "%s", time);
         }
     }
-    pcs_text_table_write(&table, false, stdout);
+    pcs_text_table_write(&table, PCS_AS_TEXT, stdout);
 }
 
 static void print(const struct run *runs)

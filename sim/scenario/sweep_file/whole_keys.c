@@ -1,11 +1,14 @@
-#include "sim/scenario/sweep_file/whole_keys.h"
-
+/*
+ * The endings of keys in a sweep and its options are replaced by whole keys before anything else
+ * reads them. Columns and stored files thus never depend on which endings are unique.
+ */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/text/allocate.h"
 #include "sim/scenario/keys/endings.h"
 #include "sim/scenario/keys/sweep_keys.h"
+#include "sim/scenario/sweep_file/sweep.h"
 
 /** A key with its value or values. */
 struct entry {

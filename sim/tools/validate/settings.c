@@ -7,7 +7,6 @@
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/compare.h"
 #include "sim/scenario/keys/key.h"
-#include "sim/scenario/sweep_file/whole_keys.h"
 
 static bool has_value(const struct pcs_sweep *sweep, int key, const char *value)
 {

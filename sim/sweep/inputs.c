@@ -1,5 +1,6 @@
-#include "sim/sweep/inputs.h"
-
+/*
+ * Copying the data files and the policy of a sweep into its folder.
+ */
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -9,17 +10,19 @@
 #include "sim/scenario/input_copy.h"
 #include "sim/scenario/sweep_file/standalone.h"
 #include "sim/sweep/kept.h"
+#include "sim/sweep/stored_sweep.h"
 
 constexpr size_t BYTES_MAX = 64 << 20; /* of all inputs of a sweep */
+constexpr size_t SUFFIX_BYTES = 16;    /* of the temporary name of a copy */
 
 struct keeper {
     struct pcs_file_path folder;
     struct pcs_input input;
     struct pcs_words paths, names; /* of its files; the names are those of their copies */
-    struct pcs_dictionary
-        handled; /* the paths of all inputs so far, and the digests of the copies */
+    struct pcs_dictionary handled; /* the paths of the inputs so far, and the copies' digests */
     struct pcs_words lacks, changes;
     size_t bytes;
+    bool is_dry_run; /* the stored runs stay, and so do the records of what they read */
     struct pcs_error *error;
 };
 
@@ -38,8 +41,8 @@ static enum pcs_status omit(struct keeper *k, const char *name, const char *path
 static enum pcs_status keep(struct keeper *k, const char *name, const char *original)
 {
     struct pcs_input_copy copy;
-    const bool is_kept =
-        pcs_input_copy_find(k->folder.text, name, &copy) && pcs_input_matches(k->input, &copy);
+    const bool has_copy = pcs_input_copy_find(k->folder.text, name, &copy);
+    const bool is_kept = has_copy && pcs_input_matches(k->input, &copy);
     [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary written = {};
     size_t bytes = 0, length = 0;
     struct stat file;
@@ -48,6 +51,8 @@ static enum pcs_status keep(struct keeper *k, const char *name, const char *orig
         pcs_dictionary_add_text(&k->handled, k->paths.items[i]);
         bytes += stat(k->paths.items[i], &file) == 0 ? (size_t)file.st_size : 0;
     }
+    if (has_copy && !is_kept && k->is_dry_run)
+        return PCS_OK;
     if (!is_kept)
         copy = (struct pcs_input_copy){pcs_input_digest(k->input, original),
                                        .original = pcs_path("%s", original)};
@@ -60,6 +65,8 @@ static enum pcs_status keep(struct keeper *k, const char *name, const char *orig
         [[gnu::cleanup(pcs_free)]] char *text = pcs_file_load(k->paths.items[i], bytes, &length);
         copy.path =
             pcs_path(PCS_INPUT_COPY_PATH, k->folder.text, copy.digest.text, k->names.items[i]);
+        if (strlen(strrchr(copy.path.text, '/')) + SUFFIX_BYTES > NAME_MAX)
+            return omit(k, name, k->input.path, "its name is too long");
         /* Of two modules with one name, Python imports the first. */
         if (pcs_dictionary_add_text(&written, copy.path.text) < known ||
             (text && pcs_file_has_contents(copy.path.text, text, length)))
@@ -145,7 +152,8 @@ static void tell(const struct pcs_notices *notices, const char *effect, struct p
 enum pcs_status pcs_inputs_keep(const struct pcs_plan *plan,
                                 const struct pcs_sweep_request *request, struct pcs_error *error)
 {
-    struct keeper k = {.input.cache = plan->sweep->cache, .error = error};
+    struct keeper k = {
+        .input.cache = plan->sweep->cache, .is_dry_run = request->dry_run, .error = error};
     enum pcs_status status = PCS_OK;
 
     if (!realpath(request->folder, k.folder.text))

@@ -35,7 +35,7 @@ struct pcs_sweep_request {
     bool is_machine_forced;
     enum pcs_simulator machine; /**< of all runs, if it is forced */
     struct pcs_sweep_part part;
-    bool retry, redo_stale, keep_runs;
+    bool retry, redo_stale, keep_runs, dry_run;
     bool uses_stored_launcher; /**< plan with the launcher's options that the folder records */
     bool allows_any_size;      /**< there is no limit on the number of combinations */
     bool wants_forecast;       /**< announce a slow sweep and large traces */

@@ -26,4 +26,9 @@ enum pcs_status pcs_stored_sweep_write(const struct pcs_plan *plan,
                                        const struct pcs_sweep_request *request,
                                        struct pcs_error *error);
 
+/** Add the copies that the request's folder lacks, and restore damaged ones. No intact copy is
+ *  replaced or removed. The caller holds the lock of the results. Blocks. */
+enum pcs_status pcs_inputs_keep(const struct pcs_plan *plan,
+                                const struct pcs_sweep_request *request, struct pcs_error *error);
+
 #endif

@@ -251,6 +251,28 @@ class Changes(Case):
         self.assertEqual(times("author/out"), [3, 15])
         self.assert_stands_alone()
 
+    def test_a_dry_run_keeps_the_copy_that_the_stored_runs_read(self):
+        self.two_traces()
+        put_trace("author/b/t.csv", 5)
+        self.pcollsim("sweep", "author/out", "--dry-run")
+        self.assertIn("can differ", self.told("sweep", "author/out", "-o", "other"))
+        self.assertEqual(times("author/out"), [3, 6])
+        self.assert_stands_alone()
+
+    def test_collecting_takes_the_copy_that_the_new_runs_read(self):
+        self.two_traces()
+        put_trace("author/b/t.csv", 5)
+        subprocess.run(["sh"], input=self.pcollsim("sweep", "author/out", "--dry-run"), text=True,
+                       check=True, capture_output=True)
+        self.pcollsim("sweep", "author/out", "--collect")
+        self.assertEqual(times("author/out"), [3, 15])
+        self.assert_stands_alone()
+
+    def test_a_name_that_leaves_no_room_is_noted(self):
+        put_trace(f"author/{'t' * 250}.csv", 1)
+        self.assertRegex(self.study({"workload": {"compute": trace(f"{'t' * 250}.csv")}}),
+                         f"{NOT_ALONE}.*too long")
+
     def test_an_edited_copy_is_restored_or_refused(self):
         self.two_traces()
         copy = copies("author/out", "t.csv")[0]

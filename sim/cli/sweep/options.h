@@ -19,7 +19,7 @@ struct pcs_sweep_options {
     /* These select what the command does and prints. */
     const char *scenario;
     const char *hidden_folder; /**< the operand, if it names both a shipped sweep and a folder */
-    bool list, collect, dry_run, quiet;
+    bool list, collect, quiet;
 };
 
 extern const struct pcs_option pcs_sweep_option_table[];

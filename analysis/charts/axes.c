@@ -137,7 +137,8 @@ static bool make_room_for_words(const struct pcs_dimension *x, struct pcs_panel_
 static int turn_names(const struct pcs_dimension *x, struct pcs_panel_page *page, FILE *out)
 {
     const int longest = measure_names(x, INT_MAX).length;
-    const bool has_room = longest > SLANTED_LENGTH && make_room_for_words(x, page);
+    const bool has_room =
+        longest > SLANTED_LENGTH && !page->is_figure && make_room_for_words(x, page);
     const int room = page->axis_width / PCS_CHARACTER_WIDTH / x->levels_n - 1;
 
     if (has_room || longest <= room || room >= SLANTED_LENGTH) {
@@ -327,7 +328,7 @@ static struct pcs_axis_unit y_unit(const struct pcs_chart *chart, double largest
     if (strcmp(name, "bytes") == 0)
         return size_unit(largest);
     if (strcmp(name, "steps") == 0 && chart->layout->settings.has_servers)
-        name = "steps, or updates of servers";
+        name = "steps or updates";
     else if (strcmp(name, "1") == 0)
         name = chart->type->is_speedup ? "×" : "";
     else if (strcmp(name, chart->type->label) == 0)

@@ -15,7 +15,7 @@
 #define CLUSTER_WIDTH 0.8
 
 /* These metrics grow with the length of a run. */
-static const char *const totals[] = {"bytes_sent", "messages", "sim_time_s", "sim_time",
+static const char *const totals[] = {"bytes_sent", "messages", "sim_time_s",
                                      "lost",       "skipped",  NULL};
 
 const struct pcs_chart_type pcs_chart_types[] = {
@@ -140,6 +140,15 @@ static const struct pcs_metric *metric_of(const struct pcs_chart *chart,
     return pcs_metrics_find(&group->metrics, chart->type->metric);
 }
 
+/** The time to the target is a mean over only the runs that reached it. */
+static bool is_voided(const struct pcs_chart *chart, const struct pcs_report_group *group)
+{
+    if (strcmp(chart->type->metric, "time_to_target_s") == 0)
+        return pcs_metrics_value(&group->metrics, "target_missed") > 0;
+    return chart->type->is_speedup && !pcs_report_is_baseline(chart->layout->report, group) &&
+           pcs_report_caveats(chart->layout->report, group, PCS_CAVEAT_VOIDING);
+}
+
 void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                     const struct pcs_chart_layout *layout)
 {
@@ -157,9 +166,9 @@ void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
     sort_x_values(chart);
     for (int g = 0; g < report->groups_n; g++) {
         const struct pcs_metric *metric = metric_of(chart, &report->groups[g]);
-        const bool is_baseline = pcs_report_is_baseline(report, &report->groups[g]);
         if (!metric || !isfinite(metric->value))
-            chart->missing_n += !(type->is_speedup && is_baseline);
+            chart->missing_n +=
+                !type->is_speedup || !pcs_report_is_baseline(report, &report->groups[g]);
         else
             points[chart->points_n++] = (struct pcs_chart_point){
                 .group = g,
@@ -167,8 +176,7 @@ void pcs_chart_init(struct pcs_chart *chart, const struct pcs_chart_type *type,
                 .series = layout->series.of[g],
                 .x = pcs_dimension_level(&layout->x, g)->number,
                 .metric = metric,
-                .is_voided = type->is_speedup && !is_baseline &&
-                             pcs_report_caveats(report, &report->groups[g], PCS_CAVEAT_VOIDING),
+                .is_voided = is_voided(chart, &report->groups[g]),
             };
     }
     if (layout->x.scale == PCS_SCALE_NAMES)

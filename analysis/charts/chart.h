@@ -26,7 +26,7 @@ struct pcs_chart_point {
     int line; /**< numbers the pairs of panel and series, from 1 */
     double x; /**< NAN if the value holds along the whole axis */
     const struct pcs_metric *metric;
-    bool is_voided; /**< it is a speedup, and a caveat forbids to claim it */
+    bool is_voided; /**< a caveat forbids to claim this speedup or time to the target */
 };
 
 struct pcs_chart {

@@ -24,7 +24,8 @@ bool pcs_chart_value_needs_key(const char *value);
 bool pcs_chart_member_varies(const struct pcs_dimension *section,
                              const struct pcs_yaml_key *member);
 
-/** Label whole sections as if their keys had been varied one by one. */
-void pcs_chart_label_sections(struct pcs_settings *settings);
+/** Label whole sections as if their keys had been varied one by one, and the kinds that lack a key.
+ *  @param kinds  the groups, split by their kind */
+void pcs_chart_label_sections(struct pcs_settings *settings, const struct pcs_classes *kinds);
 
 #endif

@@ -60,6 +60,7 @@ struct pcs_panel_page pcs_panels_plan(const struct pcs_classes *panels, int n, c
 {
     struct pcs_panel_page page = {.panels = panels,
                                   .title = title,
+                                  .is_figure = medium == PCS_AS_FIGURE,
                                   .names_panels = (medium == PCS_AS_FIGURE ? n : panels->n) > 1,
                                   .axis_height = 240,
                                   .left = 96,

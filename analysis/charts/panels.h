@@ -23,7 +23,7 @@ enum pcs_medium { PCS_ON_PAPER, PCS_ON_WEB_PAGE, PCS_AS_FIGURE };
 struct pcs_panel_page {
     const struct pcs_classes *panels;
     const char *title; /**< may be "" */
-    bool names_panels;
+    bool is_figure, names_panels;
     int n; /**< the panels of the first page */
     int columns, rows;
     int axis_width, axis_height;  /**< of one panel */

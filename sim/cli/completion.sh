@@ -12,7 +12,10 @@ _pcollsim_setting() {
         preset=*) _pcollsim_names presets && _pcollsim_names costs ;;
         costs.preset=*) _pcollsim_names costs ;;
         *=*) pcollsim info "${1%%=*}" | sed -n 's/^        \([^ ][^ ]*\) .*/\1/p' ;;
-        *) pcollsim info keys | sed -n '/^  [a-z_.]*$/{s/ *\(.*\)/\1=/p; s/.*\.//p;}' ;;
+        *compute.* | *delay.*) pcollsim info distributions |
+            sed -n 's/^      \([a-z_]*\) .*/\1=/p' | while read -r name; do echo "${1%.*}.$name"; done ;;
+        *) pcollsim info keys | sed -n '/^  [a-z_.]*$/{s/ *\(.*\)/\1=/p; s/.*\.//p;}'
+            _pcollsim_setting delay. | cut -d. -f2 ;;
     esac
 }
 
@@ -25,7 +28,7 @@ _pcollsim_words() {
         *:*:--*=*) _pcollsim_words "$1" "${3%%=*}" "${3#*=}" ;;
         *:--set:* | *:--vary:* | *:--where:* | *:--baseline:*=*) _pcollsim_setting "$3" ;;
         *:--baseline:*) _pcollsim_setting kind= && _pcollsim_setting '' ;;
-        *:--by:* | *:--axis:* | *:--lines:*) _pcollsim_setting '' | tr -d = ;;
+        *:--by:* | *:--axis:* | *:--lines:*) _pcollsim_setting "$3" | tr -d = ;;
         *:--platform:*) _pcollsim_names presets && _pcollsim_setting platform.model= ;;
         *:--plot:*) _pcollsim_names figures ;;
         *:*:-*) pcollsim "$1" --help | sed -n 's/^  \(-., \)\{0,1\}\(--[a-z-]*\).*/\2/p' | sort ;;
@@ -34,9 +37,20 @@ _pcollsim_words() {
                 case $1 in
                     run | compare) _pcollsim_names scenarios ;;
                     sweep) _pcollsim_names sweeps ;;
+                    info) pcollsim info | cut -d' ' -f3 | grep -v WORD ;;
                     validate) _pcollsim_names experiments ;;
                 esac ;;
     esac 2> /dev/null
+}
+
+# _pcollsim_takes_file PREVIOUS WORD: whether a file can stand there
+_pcollsim_takes_file() {
+    case $1:$2 in
+        *:--*=*) _pcollsim_takes_file "${2%%=*}" "${2#*=}" ;;
+        *:*file=* | *:*layers=* | *:*/*) true ;;
+        --set:* | --vary:* | --where:* | --baseline:* | --by:* | --axis:* | --lines:* | --plot:*)
+            false ;;
+    esac
 }
 
 if [ -n "${ZSH_VERSION:-}" ]; then # which runs this file to complete a word
@@ -48,7 +62,7 @@ if [ -n "${ZSH_VERSION:-}" ]; then # which runs this file to complete a word
         for _pcollsim_word; do
             compadd -S "$([ "${_pcollsim_word%=}" = "$_pcollsim_word" ] && echo ' ')" -- "$_pcollsim_word"
         done
-        _files
+        ! _pcollsim_takes_file "${words[CURRENT - 1]}" "${words[CURRENT]}" || _files
     fi
 else
     # bash divides words at "=" and replaces only the last part, so the parts are joined again.
@@ -60,9 +74,9 @@ else
         local own=${word##*=}
         [ "${#words[@]}" = 2 ] || command=${words[1]}
         mapfile -t COMPREPLY < <(
-            compgen -P "${own%"${own##*,}"}" -W "$(_pcollsim_words "$command" "$previous" "$word")" \
-                -- "${own##*,}"
-            [ -z "$command" ] || compgen -f -- "$own")
+            compgen -P "${own%"${own##*,}"}" \
+                -W "$(_pcollsim_words "$command" "$previous" "$word" | sort -u)" -- "${own##*,}"
+            [ -n "$command" ] && _pcollsim_takes_file "$previous" "$word" && compgen -f -- "$own")
         [[ ${COMPREPLY[*]} != *= ]] || compopt -o nospace +o filenames 2> /dev/null
     }
     complete -o filenames -F _pcollsim pcollsim

@@ -19,12 +19,17 @@ def offers(line):
 
 class Completion(Case):
     def test_keys_values_and_presets(self):
+        self.write_text("solo.yaml", "")
         for line, expected in (
                 ("run job.yaml --set collective.ma", ["collective.max_staleness="]),
                 ("sweep job.yaml --vary tap", ["taper="]),
                 ("sweep job.yaml --vary=kin", ["kind="]),
                 ("run job.yaml --set collective.kind=so", ["solo"]),
                 ("sweep job.yaml --vary kind=sync,maj", ["sync,majority"]),
+                ("run job.yaml --set sig", ["sigma="]),
+                ("run job.yaml --set workload.compute.sig", ["workload.compute.sigma="]),
+                ("run job.yaml --set hostfile=so", ["solo.yaml"]),
+                ("info sch", ["schema"]),
                 ("run job.yaml --set barrier=", ["false", "true"]),
                 ("report out --where preset=cr", ["cray-xc"]),
                 ("run job.yaml --set costs.preset=gpu", ["gpu", "gpu-staged"]),

@@ -56,7 +56,8 @@ class Schema(Case):
         scenarios = [({**JOB, **keys}, is_good) for is_good, all_keys in (
             (True, [{"platform": "cray-xc"}, {"barrier": True}, {"costs": {"preset": "ideal"}},
                     {"workload": {"delay": {"distribution": "sum", "of": ["1ms", model]}}},
-                    {"workload": {"delay": {**model, "max": "none"}}}, {"barrier_steps": [1, 2]}]),
+                    {"workload": {"delay": {**model, "max": "none"}}}, {"barrier_steps": [1, 2]},
+                    {"workload": {"compute": 0}, "costs": {"take": 0}}]),
             (False, [{"rnks": 4}, {"ranks": 0}, {"ranks": "many"}, {"platform": {"tapr": 2}},
                      {"collective": {"kind": "slo", "bytes": 8}}, {"costs": {"preset": "free"}},
                      {"collective": {"kind": "solo", "bytes": "8 bits"}}, {"kind": "solo"},

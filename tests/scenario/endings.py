@@ -65,6 +65,12 @@ class Endings(Case):
         self.assertIn("the sweep varies collective.kind",
                       self.refused("sweep", "short", "--set=kind=mpi"))
 
+    def test_a_varied_key_is_preferred(self):
+        self.pcollsim("sweep", "job.yaml", "-o", "out", "--vary=platform.preset=cray-xc")
+        self.pcollsim("sweep", "out", "--vary=preset=cray-xc,edr-fat-tree")
+        self.assertEqual([row["platform.preset"] for row in read("out/results.csv")],
+                         ["cray-xc", "edr-fat-tree"])
+
     def test_all_parts_of_a_sweep_file_take_endings(self):
         file = self.write("sweep.yaml", {
             "scenario": {**JOB, "workload": {}}, "set": {"compute": lognormal("1ms", 1)},

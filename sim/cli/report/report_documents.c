@@ -25,8 +25,6 @@ static int write_document(const struct pcs_report *report, enum pcs_table_form f
         put_note(view.decisive.items[i], out);
     for (int i = 0; i < view.minor.items_n; i++)
         put_note(view.minor.items[i], out);
-    if (report->mixed.length > 0)
-        put_note(pcs_string_text(&report->mixed), out);
     return 0;
 }
 

@@ -1,13 +1,14 @@
-#include "sim/cli/report/report_figure.h"
-
+/*
+ * pcollsim report --plot: one chart of any metric, as one file.
+ */
 #include <limits.h>
 #include <math.h>
-#include <stdlib.h>
 
 #include "sim/base/system/file.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/dictionary.h"
 #include "sim/cli/command.h"
+#include "sim/cli/messages.h"
 #include "sim/cli/output.h"
 #include "sim/cli/report/report_plots.h"
 #include "sim/run/results/folder.h"
@@ -23,9 +24,8 @@ static int refuse_metric(const struct pcs_report *report, const char *name)
                 pcs_dictionary_add_text(&known, metrics->items[i].name);
         }
     }
-    fprintf(stderr, "pcollsim report: --plot %s: no setting has this metric%s; expected one of",
-            pcs_quote(name).text,
-            !report->baseline && strstr(name, "speedup") ? ", for lack of a baseline" : "");
+    fprintf(stderr, "pcollsim report: --plot %s: no setting has this metric; expected one of",
+            pcs_quote(name).text);
     for (int i = 0; i < known.n; i++)
         fprintf(stderr, "%s %s", i > 0 ? "," : "", (const char *)pcs_dictionary_key(&known, i));
     fputc('\n', stderr);
@@ -47,10 +47,8 @@ static int draw(const struct pcs_chart *chart, const char *path, const char *for
     [[gnu::cleanup(pcs_free)]] char *folder = pcs_temporary_folder(&error);
     int code = PCS_EXIT_FAILED;
 
-    if (!folder) {
-        pcs_plotting_fail(error.text);
-        return code;
-    }
+    if (!folder)
+        return pcs_cli_exit_code("report", PCS_FAILED, &error);
     struct pcs_plotting plotting = {
         .report = chart->layout->report,
         .signals = signals,
@@ -77,24 +75,18 @@ int pcs_report_figure(const struct pcs_report *report, const char *metric, const
     const struct pcs_chart_type type = pcs_chart_type_of(metric, &label);
     struct pcs_error error;
 
-    if (pcs_chart_layout_init(&layout, report, &error) < 0) {
-        pcs_plotting_fail(error.text);
-        return PCS_EXIT_BAD;
-    }
+    if (pcs_chart_layout_init(&layout, report, &error) < 0)
+        return pcs_cli_exit_code("report", PCS_BAD_INPUT, &error);
     pcs_chart_init(&chart, &type, &layout);
     if (chart.points_n == 0)
         return refuse_metric(report, metric);
-    if (chart.panels_n > PCS_PANELS_PER_PAGE) {
-        fprintf(stderr,
-                "pcollsim report: the figure would have %d panels; expected at most %d, so select "
-                "settings with --where, or give --lines more keys\n",
-                chart.panels_n, PCS_PANELS_PER_PAGE);
-        return PCS_EXIT_BAD;
-    }
+    if (chart.panels_n > PCS_PANELS_PER_PAGE)
+        return pcs_usage_refuse(&pcs_command_report.usage,
+                                "%d panels; expected at most %d, so use --where or more --lines",
+                                chart.panels_n, PCS_PANELS_PER_PAGE);
     if (chart.missing_n > 0)
         fprintf(stderr,
-                "pcollsim report: note: the figure leaves out %d of %d settings, which have no "
-                "finite %s\n",
+                "pcollsim report: note: the figure leaves out %d of %d settings without %s\n",
                 chart.missing_n, report->groups_n, metric);
     return draw(&chart, path, format, signals);
 }

@@ -23,11 +23,10 @@ static enum pcs_plots_outcome load(struct pcs_page_plot *plot, const char *folde
     char *image =
         pcs_file_load(pcs_path("%s/%s.%s", folder, plot->name, format).text, INT_MAX, &size);
 
-    if (!image)
-        return errno == ENOENT ? PCS_PLOTS_DRAWN : PCS_PLOTS_FAILED;
     if (size == 0) {
+        const bool is_absent = !image && errno == ENOENT;
         free(image);
-        return PCS_PLOTS_FAILED;
+        return is_absent ? PCS_PLOTS_DRAWN : PCS_PLOTS_FAILED;
     }
     free(plot->image);
     plot->image = image;

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "sim/base/system/path.h"
 #include "sim/base/text/allocate.h"
 #include "sim/base/text/compare.h"
 #include "sim/base/text/dictionary.h"
@@ -74,32 +75,36 @@ static bool is_in_use(const struct pcs_key *key, const struct pcs_yaml_keys *sta
     return has_section && !key->is_optional;
 }
 
+/** An ending is looked for in ever wider circles of keys. */
+enum circle { VARIED, IN_USE, ALL, CIRCLES };
+
 /** A word such as "compute.max" may lead into a mapping that does not have that member yet. */
-static void list_paths(const char *word, const struct pcs_yaml_keys *stated, bool wants_all,
+static void list_paths(const char *word, const struct pcs_yaml_keys *stated, enum circle circle,
                        struct pcs_dictionary *paths)
 {
     const char *member = word + strcspn(word, ".");
 
     for (const struct pcs_key *key = pcs_keys(); key->path; key++) {
-        struct pcs_phrase path = {""};
-        pcs_phrase_add(&path, "%s%s", key->path, key->type->tree == PCS_NODE_MAPPING ? member : "");
         const bool is_inside = key->type->tree == PCS_NODE_MAPPING && *member;
-        if (is_inside || wants_all || is_in_use(key, stated) || is_whole(key->path, word))
-            pcs_dictionary_add_text(paths, path.text);
+        if (circle == ALL || is_whole(key->path, word) ||
+            (circle == IN_USE && (is_inside || is_in_use(key, stated))))
+            pcs_dictionary_add_text(paths,
+                                    pcs_path("%s%s", key->path, is_inside ? member : "").text);
     }
     for (int i = 0; i < stated->items_n; i++) {
-        if (pcs_path_is_known(stated->items[i].path))
-            pcs_dictionary_add_text(paths, stated->items[i].path);
+        const struct pcs_yaml_key *one = &stated->items[i];
+        if (circle == VARIED ? strcmp(one->text, PCS_VARIED) == 0 : pcs_path_is_known(one->path))
+            pcs_dictionary_add_text(paths, one->path);
     }
 }
 
 /** @return 1 if the path has been replaced, 0 if no key fits, or -1 with @p error */
-static int replace(struct pcs_phrase *path, const struct pcs_yaml_keys *stated, bool wants_all,
+static int replace(struct pcs_phrase *path, const struct pcs_yaml_keys *stated, enum circle circle,
                    struct pcs_error *error)
 {
     [[gnu::cleanup(pcs_dictionary_fini)]] struct pcs_dictionary paths = {};
 
-    list_paths(path->text, stated, wants_all, &paths);
+    list_paths(path->text, stated, circle, &paths);
     [[gnu::cleanup(pcs_free)]] struct pcs_named_key *keys = PCS_NEW(struct pcs_named_key, paths.n);
     for (int i = 0; i < paths.n; i++)
         keys[i].key = pcs_dictionary_key(&paths, i);
@@ -115,9 +120,9 @@ int pcs_ending_complete(struct pcs_phrase *path, const struct pcs_yaml_keys *sta
                         struct pcs_place place, struct pcs_error *error)
 {
     struct pcs_error cause;
-    int rc = pcs_path_is_known(path->text) ? 1 : replace(path, stated, false, &cause);
+    int rc = pcs_path_is_known(path->text);
 
-    if (rc == 0)
-        rc = replace(path, stated, true, &cause);
+    for (enum circle circle = 0; rc == 0 && circle < CIRCLES; circle++)
+        rc = replace(path, stated, circle, &cause);
     return rc < 0 ? pcs_error_at(error, place, "%s", cause.text) : 0;
 }

@@ -7,6 +7,8 @@
 #include "sim/base/yaml/yaml_keys.h"
 #include "sim/scenario/keys/key.h"
 
+#define PCS_VARIED "\n" /* No value has this text. */
+
 struct pcs_named_key {
     const char *key;
     const char *name; /**< another path by which tables call it, or NULL */
@@ -25,10 +27,10 @@ int pcs_ending_find(const struct pcs_named_key *keys, int n, const char *word,
 bool pcs_path_is_known(const char *path);
 
 /**
- * Replace the ending of a scenario's key by that key. Any other path stays as it is. Keys that the
- * scenario can do without count only if it states them, or if no other key fits.
+ * Replace the ending of a scenario's key by that key. Any other path stays as it is. A varied key
+ * comes first. A key that the scenario neither states nor needs counts only if no other key fits.
  *
- * @param stated  the values of the scenario and of its overrides
+ * @param stated  the values of the scenario and of its overrides, and PCS_VARIED for varied keys
  * @return 0, or -1 with @p error at @p place if several keys fit
  */
 int pcs_ending_complete(struct pcs_phrase *path, const struct pcs_yaml_keys *stated,

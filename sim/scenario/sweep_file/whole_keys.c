@@ -22,14 +22,7 @@ struct entry {
 struct entries {
     struct entry *items;
     int n;
-    bool has_endings;
 };
-
-static void add(struct entries *entries, const struct entry *entry)
-{
-    *PCS_PUSH(entries->items, entries->n) = *entry;
-    entries->has_endings |= !pcs_path_is_known(entry->path.text);
-}
 
 /** @param part  a mapping, a list of mappings, or NULL */
 static void add_part(struct entries *entries, struct pcs_node *part, bool is_axis)
@@ -41,7 +34,7 @@ static void add_part(struct entries *entries, struct pcs_node *part, bool is_axi
             continue;
         }
         pcs_phrase_add(&entry.path, "%s", node->key->text);
-        add(entries, &entry);
+        *PCS_PUSH(entries->items, entries->n) = entry;
     }
 }
 
@@ -54,7 +47,7 @@ static void add_options(struct entries *entries, struct pcs_document *document,
         entry.value =
             pcs_setting_parse(document, options->items[i], &entry.path, &(struct pcs_error){});
         if (entry.value)
-            add(entries, &entry);
+            *PCS_PUSH(entries->items, entries->n) = entry;
     }
 }
 
@@ -67,7 +60,8 @@ static void note_values(const struct entry *entry, struct pcs_yaml_keys *stated)
     if (pcs_ending_complete(&path, stated, entry->value->place, &(struct pcs_error){}) < 0 ||
         !pcs_path_is_known(path.text))
         return;
-    pcs_yaml_keys_add(stated, path.text, "");
+    pcs_yaml_keys_add(stated, path.text,
+                      entry->is_axis && pcs_path_is_known(entry->path.text) ? PCS_VARIED : "");
     for (const struct pcs_node *value = has_several ? entry->value->children : entry->value; value;
          value = has_several ? value->next : nullptr) {
         if (value->kind == PCS_NODE_MAPPING && has_several == entry->is_axis)
@@ -87,15 +81,13 @@ static int rename_entry(struct pcs_document *document, const struct entry *entry
         other = other->next;
     if (other && (other->place.source->is_option || !value->place.source->is_option))
         return pcs_error_at(error, value->key->place, "%s is given twice; expected it once", path);
-    if (!other) {
-        value->key =
-            pcs_node_create(document, PCS_NODE_SCALAR, value->key->place, path, strlen(path));
-        return 0;
-    }
     while (*link != value)
         link = &(*link)->next;
-    *link = value->next;
-    pcs_sweep_put_entry(document, entry->mapping, path, value, false);
+    value->key = pcs_node_create(document, PCS_NODE_SCALAR, value->key->place, path, strlen(path));
+    if (other) {
+        *link = value->next;
+        pcs_sweep_put_entry(document, entry->mapping, path, value, false);
+    }
     return 0;
 }
 
@@ -122,19 +114,21 @@ int pcs_sweep_complete_keys(struct pcs_sweep *sweep, struct pcs_words *options,
 {
     [[gnu::cleanup(pcs_yaml_keys_fini)]] struct pcs_yaml_keys stated = {};
     struct entries entries = {};
+    bool has_endings = false;
     int rc = 0;
 
     for (int part = PCS_SWEEP_KEY_SET; sweep->root && part <= PCS_SWEEP_KEY_EXCLUDE; part++)
         add_part(&entries, pcs_node_at(sweep->root, pcs_sweep_key_texts[part].name),
                  part != PCS_SWEEP_KEY_SET);
     add_options(&entries, &sweep->document, options);
-    if (entries.has_endings) {
+    for (int i = 0; i < entries.n; i++)
+        has_endings |= !pcs_path_is_known(entries.items[i].path.text);
+    if (has_endings)
         pcs_yaml_keys_flatten(sweep->base.tree, "", &stated);
-        for (int i = 0; i < entries.n; i++)
-            note_values(&entries.items[i], &stated);
-        for (int i = 0; rc == 0 && i < entries.n; i++)
-            rc = complete(&sweep->document, &entries.items[i], &stated, error);
-    }
+    for (int i = 0; has_endings && i < entries.n; i++)
+        note_values(&entries.items[i], &stated);
+    for (int i = 0; rc == 0 && i < entries.n; i++)
+        rc = complete(&sweep->document, &entries.items[i], &stated, error);
     free(entries.items);
     return rc;
 }

@@ -67,14 +67,39 @@ class Figures(PlotCase):
         self.assertEqual([texts.count(text) for text in ("ranks = 8", "solo", "cray-xc")],
                          [1, 2, 1])
 
-    def test_a_line_without_the_key_has_another_name(self):
+    def test_settings_without_a_key_are_named(self):
         self.sweep(JOB, {"ranks": [4, 8], "platform.model": ["aries", "fat-tree"],
                          "taper": [1, 2]})
         texts = self.figure("goodput", "--lines", "taper")
-        self.assertLessEqual({"aries", "fat-tree, taper = 1", "fat-tree, taper = 2"}, set(texts))
+        self.assertLessEqual({"aries", "fat-tree", "taper = 1", "taper = 2"}, set(texts))
         self.sweep(JOB, {"ranks": [4, 8], "kind": ["sync", "quorum"], "arrivals": [1, 2]})
         texts = self.figure("goodput", "--lines", "arrivals")
-        self.assertLessEqual({"sync", "quorum, arrivals = 1", "quorum, arrivals = 2"}, set(texts))
+        self.assertLessEqual({"sync", "quorum", "arrivals = 1", "arrivals = not set"}, set(texts))
+        texts = self.figure("speedup_goodput", "--lines", "kind")
+        self.assertEqual([texts.count(text) for text in ("quorum", "number of ranks")], [1, 2])
+
+    def test_a_mean_without_the_runs_that_missed_the_target_is_marked(self):
+        train = {"model": "hyperplane", "dimensions": 16, "rate": 0.05}
+        job = {**JOB, "collective": {"kind": "sync"}, "train": train}
+        self.sweep(job, {}, repeat=3)
+        losses = sorted(float(row["loss_final"]) for row in read("sweep/results.csv"))
+        for target, is_marked in ((losses[0] + losses[2]) / 2, True), (2 * losses[2], False):
+            self.sweep(job, {"target_loss": [target]}, repeat=3)
+            self.assertEqual("voided by a caveat" in self.figure("time_to_target_s"), is_marked)
+            self.assertEqual(Path("figure.svg").read_text("utf-8").count("#gpPt1' tr"),
+                             2 * is_marked)
+
+    def test_a_period_of_never_is_joined_to_no_other(self):
+        for periods, has_line in ([0, 2, 8], False), ([1, 2, 8], True):
+            self.sweep(JOB, {"sync_period": periods})
+            self.figure("goodput")
+            self.assertEqual(bool(markers("figure.svg")), has_line)
+
+    def test_long_names_fit_one_column(self):
+        self.sweep(JOB, {"platform.preset": ["cray-xc", "edr-fat-tree", "hdr-fat-tree",
+                                             "ethernet-leaf-spine", "daint-like"]})
+        self.figure("goodput")
+        self.assertIn('width="460"', Path("figure.svg").read_text("utf-8"))
 
     @costly
     def test_every_metric_can_be_drawn(self):

@@ -75,14 +75,14 @@ static int rename_entry(struct pcs_document *document, const struct entry *entry
 {
     const char *path = entry->path.text;
     struct pcs_node *value = entry->value, **link = &entry->mapping->children;
-    const struct pcs_node *other = *link;
+    const struct pcs_node *other = nullptr;
 
-    while (other && strcmp(other->key->text, path) != 0)
-        other = other->next;
+    for (struct pcs_node **at = link; *at; at = &(*at)->next) {
+        link = *at == value ? at : link;
+        other = strcmp((*at)->key->text, path) == 0 ? *at : other;
+    }
     if (other && (other->place.source->is_option || !value->place.source->is_option))
         return pcs_error_at(error, value->key->place, "%s is given twice; expected it once", path);
-    while (*link != value)
-        link = &(*link)->next;
     value->key = pcs_node_create(document, PCS_NODE_SCALAR, value->key->place, path, strlen(path));
     if (other) {
         *link = value->next;

@@ -62,7 +62,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (root)
         require(check_tree(root, 0) <= PCS_YAML_BYTES_MAX);
     else
-        require(strstr(error.text, "; expected ") && pcs_text_is_line(error.text));
+        require((strstr(error.text, "; expected ") || strstr(error.text, "(did you mean ")) &&
+                pcs_text_is_line(error.text));
     pcs_document_fini(&document);
     free(text);
     return 0;

@@ -114,7 +114,8 @@ Test(scenario_fuzz, mutants_are_refused_or_printed_right, .timeout = 300)
             accepted++;
         } else {
             cr_assert(eq(int, strncmp(error.text, "s.yaml:", 7), 0), "%s", error.text);
-            cr_assert(ne(ptr, strstr(error.text, "expected"), NULL), "%s\n%s", error.text, text);
+            const bool advises = strstr(error.text, "expected") || strstr(error.text, "you mean");
+            cr_assert(advises, "%s\n%s", error.text, text);
             cr_assert(eq(ptr, strpbrk(error.text, "\n\r"), NULL), "%s", error.text);
             refused++;
         }

@@ -42,6 +42,17 @@ class InScenarios(ImportCase):
             self.refuses("--rank-column 2", "r0.csv")
         self.check_refused("0.41,7\n0.45,3\n0.43,9\n", "expected names of columns")
 
+    def test_the_name_of_a_plain_trace_does_not_matter(self):
+        """`compare` writes such a trace under a random name, and `workload import` under any."""
+        text = log("rank,step,seconds\n", lambda r: (r.rank, r.step, r.own / 1000))
+        expected = self.check(text, None)
+        for name in ("pcollsim-times-p2pOyb", "nccl-run.csv", "allreduce.csv", "MPI_Bcast.csv",
+                     "grads.csv", "loss.csv", "times in ms.csv", "run-tag-loss.csv", "rank7.csv"):
+            with self.subTest(name):
+                result = pcollsim("workload", f"{{distribution: trace, file: {write(name, text)}}}",
+                                  "--samples", 640)
+                self.assertEqual(result.stdout.replace(name, "r0.csv"), expected, result.stderr)
+
     def test_waiting(self):
         self.check_refused(log("rank,step,step_ms\n", lambda r: (r.rank, r.step, r.whole)),
                            "the wait")

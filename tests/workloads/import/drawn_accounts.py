@@ -156,6 +156,16 @@ class DrawnAccounts(ImportCase):
         self.assertLessEqual(refused, REFUSED_SHARE_MAX * LOGS)
         self.assertGreaterEqual(counts["offered"], FIRST_OFFER_SHARE_MIN * refused)
 
+    def test_rare_logs_are_not_misread(self):
+        for form, seeds in (("a total of work that is even by chance", [1000047]),
+                            ("a short collective with a noisy timer", [1000740, 1002664]),
+                            ("a noisy optimizer inside the compute time", [5002036, 5002624]),
+                            ("an uneven step with the name of the optimizer", [1002289, 5001911])):
+            for seed in seeds:
+                with self.subTest(form, seed=seed):
+                    outcome, message = judge(draw_log(seed))
+                    self.assertNotIn(outcome, ["misread", "offer refused"], message)
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -76,9 +76,20 @@ static bool outranks(const struct accounts *a, int total, uint64_t parts)
     return role == PCS_LOG_COMPUTE || (role < PCS_LOG_COMMUNICATION && !(parts & greater));
 }
 
+/* A step holds all the waiting, so no further timers make it more even.
+ * @return whether @p timer is as even as a step that contains @p parts */
+static bool may_be_step(const struct accounts *a, int timer, uint64_t parts, uint64_t others)
+{
+    const uint64_t further = others & a->timers & (a->calls | a->unknown);
+
+    return pcs_sum_evens_out(a->logs, pcs_bit(timer), parts) &&
+           !(further & a->calls && pcs_sum_adds_waiting(a->logs, pcs_sum_of(pcs_bit(timer)),
+                                                        pcs_sum_of(pcs_bit(timer) | further)));
+}
+
 static void settle_total(struct accounts *a, int total, uint64_t parts)
 {
-    const bool is_even = pcs_sum_evens_out(a->logs, pcs_bit(total), parts);
+    const bool is_even = may_be_step(a, total, parts, ~parts & ~pcs_bit(total));
     const bool adds_transfer =
         !(parts & ~a->unknown) &&
         pcs_sum_is_common(
@@ -94,6 +105,14 @@ static void settle_total(struct accounts *a, int total, uint64_t parts)
         a->wholes = pcs_bit(total);
     else
         leave_out(a, pcs_bit(total));
+}
+
+/* The mean of three or more independent ranks varies less than the ranks differ. */
+static bool varies_with_steps(const struct pcs_logs *logs, struct pcs_sum timer)
+{
+    return pcs_sum_is_common(logs, timer) ||
+           (logs->import->ranks.n > 2 &&
+            pcs_sum_unevenness(logs, timer) < pcs_sum_describe(logs, timer).swing);
 }
 
 /* The longest timer is the step if it is equal on all ranks and varies with the steps. A pass may
@@ -113,8 +132,8 @@ static void find_step(struct accounts *a)
 
     if (!a->wholes && a->m.n > 0 && a->logs->metrics[i].name.role >= PCS_LOG_OPTIMIZER &&
         !(a->calls & pcs_bit(i)) && !may_be_rate &&
-        (holds_calls || (pcs_sum_is_common(a->logs, pcs_sum_of(pcs_bit(i))) &&
-                         pcs_sum_evens_out(a->logs, pcs_bit(i), others))))
+        (holds_calls ||
+         (varies_with_steps(a->logs, pcs_sum_of(pcs_bit(i))) && may_be_step(a, i, others, others))))
         a->wholes = pcs_bit(i);
 }
 
@@ -134,11 +153,17 @@ static uint64_t find_parts(const struct accounts *a, int total, double gap_per_s
                                                   (struct pcs_gap){PCS_EVEN_SHARE, gap_per_sd});
     const struct pcs_sum less = {pcs_bit(total), parts};
     const struct pcs_rest rest = pcs_moments_of(&a->m, less);
+    /* The noise of a short timer can hide that it varies with the total. Its length then decides,
+       if the names agree that all are work, or that all are communication. */
+    const uint64_t all = less.plus | parts;
+    const bool is_exact =
+        (!(all & ~a->calls) || !(all & (a->calls | a->unknown))) && 4 * fabs(rest.mean) < rest.sd;
     const bool is_sum =
         parts != pcs_first_metric(parts) &&
         pcs_moments_of(&a->m, pcs_sum_of(parts)).sd > 0.9 * sqrt(a->m.covariance[total][total]) &&
         4 * hypot(rest.sd, rest.mean / 10) < find_greatest_sd(a, less.plus | parts) &&
-        rest.sd < PCS_TIMER_SHARE * a->m.mean[a->m.order[0]] && is_steadiest(a, less, parts);
+        rest.sd < PCS_TIMER_SHARE * a->m.mean[a->m.order[0]] &&
+        (is_exact || is_steadiest(a, less, parts));
 
     return is_sum ? parts : 0;
 }

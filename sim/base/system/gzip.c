@@ -31,9 +31,9 @@ struct pcs_gzip {
     int fd, failure; /* The failure is a value of errno, or 0. */
     enum position position;
     bool has_gzip_name, has_ended, is_cut_off;
-    z_stream z;  /* It tracks the input and the output of plain files too. */
-    char *whole; /* The input of a file that was loaded at once, which has no descriptor. */
-    Bytef input[INPUT_BYTES];
+    z_stream z;   /* It tracks the input and the output of plain files too. */
+    char *whole;  /* The input of a file that was loaded at once, which has no descriptor. */
+    Bytef *input; /* The buffer of any other file. Clearing it would slow down small files. */
 };
 
 /* The functions down to advance() return 0 or a value of errno. */
@@ -57,7 +57,8 @@ static int fill_input(struct pcs_gzip *file)
    plain text, as after some downloads. Bytes beyond the end of a short file count as zero. */
 static int detect_format(struct pcs_gzip *file)
 {
-    const Bytef first = file->z.next_in[0], second = file->z.avail_in > 1 ? file->z.next_in[1] : 0;
+    const Bytef first = file->z.avail_in > 0 ? file->z.next_in[0] : 0,
+                second = file->z.avail_in > 1 ? file->z.next_in[1] : 0;
     const bool is_gzip = file->has_gzip_name
                              ? first == MAGIC_1 || second == MAGIC_2 || first == '\0'
                              : first == MAGIC_1 && (second == MAGIC_2 || file->z.avail_in == 1);
@@ -157,7 +158,8 @@ static bool open_input(struct pcs_gzip *file, const char *path, bool is_whole)
     if (is_standard || !is_whole) {
         file->fd = is_standard ? fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 3)
                                : open(path, O_RDONLY | O_CLOEXEC);
-        return file->fd >= 0;
+        file->input = file->fd >= 0 ? pcs_or_exit(malloc(INPUT_BYTES)) : NULL;
+        return file->input;
     }
     file->whole = pcs_file_load(path, UINT_MAX, &length);
     file->z.next_in = (Bytef *)file->whole;
@@ -184,6 +186,7 @@ void pcs_gzip_close(struct pcs_gzip *file)
     inflateEnd(&file->z);
     if (!file->whole)
         close(file->fd);
+    free(file->input);
     free(file->whole);
     free(file);
 }

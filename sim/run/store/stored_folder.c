@@ -109,15 +109,21 @@ static int read_result(void *context, const char *directory, const char *name)
     return PCS_OK;
 }
 
-enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,
-                                      void *context, struct pcs_error *error)
+enum pcs_status pcs_sweep_results_read(const char *folder, pcs_stored_run_function *take,
+                                       void *context, struct pcs_error *error)
 {
     struct reader reader = {take, context, error};
-    int rc = (int)pcs_stored_rows_read(folder, take, context, error);
+    const int rc = pcs_path_visit(pcs_path("%s/runs", folder).text, read_result, &reader);
 
-    if (rc == 0)
-        rc = pcs_path_visit(pcs_path("%s/runs", folder).text, read_result, &reader);
     if (rc >= 0)
         return (enum pcs_status)rc;
     return PCS_FAIL_SYSTEM(error, "cannot read the runs in %s", folder);
+}
+
+enum pcs_status pcs_sweep_folder_read(const char *folder, pcs_stored_run_function *take,
+                                      void *context, struct pcs_error *error)
+{
+    const enum pcs_status status = pcs_stored_rows_read(folder, take, context, error);
+
+    return status == PCS_OK ? pcs_sweep_results_read(folder, take, context, error) : status;
 }

@@ -5,7 +5,8 @@
 
 The first table has the worst ratio of processor times first. Each time is the least of up to three
 alternating runs, and includes child processes. The second table ranks the kinds by their time per
-message. A regular expression selects cases by name. It needs GNU time.
+message. The third has the features that the other build lacks. A regular expression selects cases by
+name. It needs GNU time and pandas.
 """
 import argparse
 import json
@@ -37,6 +38,9 @@ KINDS: dict[str, dict[str, Any]] = {
 LARGE_RANKS = {"built-in": 128, "rounds": 2048, "smpi": 16}
 PYTHON_SWEEP = ("import pcollsim, sys; pcollsim.sweep(sys.argv[1], output='out', repeat=4, "
                 "vary={'collective.kind': ['sync', 'solo', 'majority']})")
+PYTHON_REPORT = "import pcollsim, sys; pcollsim.report(sys.argv[1]{})"
+POLICY = ("#!/usr/bin/env python3\nfrom pcollsim.policy import Wait, serve\n"
+          "serve(lambda past: Wait(arrivals=2))\n")
 SMPIRUN = ('pcollsim platform "$1" -o net.xml --hostfile net.hosts && smpirun -np "$2" -platform '
            'net.xml -hostfile net.hosts "$(pcollsim --rank-program)" "$1" -o out')
 
@@ -45,6 +49,7 @@ class Case(NamedTuple):
     name: str
     arguments: list[str]  # of pcollsim, or a whole command if the first is Python or sh
     preparation: Sequence[str] = ()  # an untimed command of the same program
+    may_be_new: bool = False  # whether the other build may fail on it
 
 
 class Usage(NamedTuple):
@@ -106,14 +111,57 @@ def commands() -> Iterator[Case]:
         yield Case(f"sweep from Python, {ranks} ranks",
                    [sys.executable, "-c", PYTHON_SWEEP, scenario])
         stored = f"stored-{ranks}"
-        for options in "--detail", "--format=wide", "--format=html", "--plots=out":
-            yield Case(f"report {options}, {ranks} ranks", ["report", stored, options],
-                       ["sweep", sweep, "--keep-runs", "-o", stored])
+        storing = ["sweep", sweep, "--keep-runs", "-o", stored]
+        for options in "--detail", "--format=wide", "--format=html", "--plots=out", "--where=seed=2":
+            yield Case(f"report {options}, {ranks} ranks", ["report", stored, options], storing)
+        for options in "--plot=goodput -o out.pdf", "--baseline=kind=solo", "--format=tex":
+            yield Case(f"report {options}, {ranks} ranks", ["report", stored, *options.split()],
+                       storing, True)
+        for name, options in ("report", ""), ("figure", ", plot='goodput', output='out.svg'"):
+            yield Case(f"{name} from Python, {ranks} ranks",
+                       [sys.executable, "-c", PYTHON_REPORT.format(options), stored], storing,
+                       bool(options))
+        yield Case(f"resumed sweep, {ranks} ranks", storing, storing)
+        yield Case(f"smpirun, {ranks} ranks", ["sh", "-c", SMPIRUN, "sh", write(
+            f"short-{ranks}.yaml", {**job("solo", ranks), "steps": 8}), str(ranks)])
         log = write_log(ranks, log_steps)
         yield Case(f"workload import, {ranks} ranks", ["workload", "import", log])
         yield Case(f"compare, {ranks} ranks", ["compare", log, "-o", "out"])
         yield Case(f"compare on a named network, {ranks} ranks",
                    ["compare", log, "--platform=a100-hdr", "--gradient=1GB", "-o", "out"])
+        traced = write(f"traced-{ranks}.yaml", {
+            **job("solo", 2 * ranks),
+            "workload": {"compute": {"distribution": "trace", "file": log}}})
+        yield Case(f"sweep of an extended trace, {ranks} ranks",
+                   ["sweep", traced, "--vary=collective.kind=sync,solo", "-o", "out"])
+
+
+def variations() -> Iterator[Case]:
+    policy = Path("policy.py").resolve()
+    policy.write_text(POLICY)
+    policy.chmod(0o755)
+    for ranks, steps, values in (4, 64, 4), (256, 2000, 60):
+        base = write(f"varied-{ranks}.yaml", job("solo", ranks))
+        for name, settings in (
+                ("eager DiLoCo", ["collective={kind: pipe-sgd, bytes: 2MiB, every: 8, "
+                                  "average: weights, outer: {rate: 0.7, momentum: 0.9}}"]),
+                ("max", ["workload.compute.max=25ms"]),
+                ("every", ["workload.delay={distribution: where, every: 8, ranks: last, of: 5ms}"])):
+            yield Case(f"{name}, {ranks} ranks", ["run", base, "-o", "out",
+                                                  *(f"--set={each}" for each in settings)], (), True)
+        ruled = [base, "--set=collective.policy=mine", f"--policy={policy}"]
+        yield Case(f"policy, {ranks} ranks", ["run", *ruled, "-o", "out"])
+        sweep = ["sweep", *ruled, "--repeat=4", "-o", f"ruled-{ranks}"]
+        yield Case(f"resumed sweep of a policy, {ranks} ranks", sweep, sweep)
+        long = ["run", base, f"--set=steps={steps}", "--machine=rounds", "-o", f"long-{ranks}"]
+        for options in "--format=table", "--format=html":
+            yield Case(f"report {options} of one run, {ranks * steps} calls",
+                       ["report", long[-1], options], [*long, "--force"])
+        axis = ",".join(map(str, range(1, values + 1)))
+        yield Case(f"sweep --list, {3 * values ** 2} runs",
+                   ["sweep", base, "--vary=collective.kind=sync,solo,majority", "--list",
+                    f"--vary=seed={axis}", f"--vary=workload.compute.shape={axis}"])
+    yield Case("info schema", ["info", "schema"], (), True)
 
 
 def heavy() -> Iterator[Case]:
@@ -153,7 +201,7 @@ class Build:
         self.environment = {**os.environ, "PYTHONPATH": packages, "PYTHONDONTWRITEBYTECODE": "1",
                             "PATH": f"{program.parent}{os.pathsep}{os.environ['PATH']}"}
 
-    def execute(self, arguments: Sequence[str]) -> Optional[Usage]:
+    def execute(self, arguments: Sequence[str], may_fail: bool = False) -> Optional[Usage]:
         """Returns None if the program refuses the job, as `rounds` does with some kinds."""
         shutil.rmtree(self.directory / "out", ignore_errors=True)
         is_whole = arguments[0] in (sys.executable, "sh")
@@ -164,7 +212,7 @@ class Build:
                               cwd=self.directory, env=self.environment, stdout=subprocess.DEVNULL,
                               stderr=subprocess.PIPE, text=True, check=False)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
-        if done.returncode == 2 and arguments[0] == "run":
+        if done.returncode == 2 and arguments[0] == "run" or done.returncode and may_fail:
             return None
         if done.returncode != 0:
             sys.exit(f"{done.stderr}{self.program} failed on: {' '.join(arguments)}")
@@ -179,6 +227,8 @@ def measure(case: Case, builds: list[Build]) -> list[Usage]:
     """Returns each build's fastest run, or nothing if both refuse the case."""
     for build in builds if case.preparation else []:
         build.execute(case.preparation)
+    if case.may_be_new and not builds[1].execute(case.arguments, may_fail=True):
+        builds = builds[:1]
     runs_of_builds: list[list[Usage]] = [[] for _ in builds]
     for _ in range(REPEATS):
         pair = [build.execute(case.arguments) for build in builds]
@@ -195,7 +245,8 @@ def measure(case: Case, builds: list[Build]) -> list[Usage]:
     return [min(usages) for usages in runs_of_builds]
 
 
-def print_results(results: dict[str, list[Usage]]) -> None:
+def print_results(measured: dict[str, list[Usage]]) -> None:
+    results = {name: usages for name, usages in measured.items() if len(usages) == 2}
     ratios = {name: new.time_s / old.time_s for name, (new, old) in results.items()}
     figures = [f"{build}, {unit}" for unit in ("s", "wall s", "MiB") for build in ("this", "other")]
     print_table(["case"], ["this / other", *figures], (
@@ -208,6 +259,9 @@ def print_results(results: dict[str, list[Usage]]) -> None:
              for name, (new, _) in results.items() if name.endswith(large) and new.messages]
     print_table(["kind"], ["messages", "us per message"],
                 ([kind, messages, f"{cost:.2f}"] for cost, kind, messages in sorted(costs)[::-1]))
+    print_table(["new feature"], ["s", "wall s", "MiB"], (
+        [name, f"{new.time_s:.3f}", f"{new.wall_s:.2f}", f"{new.memory_mib:.0f}"]
+        for name, usages in measured.items() if len(usages) == 1 for new in usages))
 
 
 def main() -> None:
@@ -220,9 +274,10 @@ def main() -> None:
         os.chdir(work)
         builds = [Build(Path(program), name)
                   for program, name in zip(options.programs, ("this", "other"))]
-        results = {case.name: measure(case, builds) for case in (*runs(), *commands(), *heavy())
+        results = {case.name: measure(case, builds)
+                   for case in (*runs(), *commands(), *variations(), *heavy())
                    if re.search(options.pattern, case.name)}
-    print_results({name: usages for name, usages in results.items() if usages})
+    print_results(results)
     print("Refused by both:",
           "; ".join(name for name, usages in results.items() if not usages) or "none")
 

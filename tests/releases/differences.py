@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Runs two programs on drawn scenarios, sweeps and logs, and lists every difference.
 
-A case is a scenario on three machines, a study (a sweep, and the equal loop of runs), or a log.
-Exit codes, stored data, CSV tables and the set of plots count. Pages, the scripts of plots and
-messages do not, except for whether an import warns. A program reads a log rightly if it imports the
-true times.
+A case is a scenario on three machines, a study (a sweep, and the equal loop of runs), a log, or an
+input of drawn_inputs.py. Exit codes, stored data, CSV tables and the set of plots count. Pages, the
+scripts of plots and messages do not, except for whether an import warns. A program reads a log
+rightly if it imports the true times.
 
 Run ids count only in which runs share one, and the version and the model's number do not count.
 Scenarios and studies state their format, so that a changed default cannot hide a regression. The
@@ -22,6 +22,7 @@ import argparse
 import collections
 import contextlib
 import csv
+import functools
 import io
 import itertools
 import json
@@ -40,7 +41,8 @@ from typing import NamedTuple
 
 TESTS = Path(__file__).resolve().parents[1]
 # By default, each kind has six scenarios and two defaults, and each axis at least two studies.
-CASES_N = {"scenario": 138, "defaults": 46, "study": 500, "sweep": 230, "log": 1500}
+CASES_N = {"scenario": 138, "defaults": 46, "study": 500, "sweep": 230, "log": 1500,
+           "account": 400, "measured": 120, "trace": 40, "policy": 8}
 SEED_STRIDE = 1000000  # The number of a case also tells its seed.
 TIMEOUT_S = 600
 
@@ -70,10 +72,13 @@ def parse_arguments():
 
 # The generators read these variables when they are imported.
 ARGUMENTS = parse_arguments()
-os.environ.update(PCS_BUILD=os.path.dirname(ARGUMENTS.old), PCS_SOURCE=str(TESTS.parent))
-sys.path[:0] = [str(TESTS / name) for name in ("helpers", "matrix", "workloads/import")]
+os.environ.update(PCS_BUILD=os.path.dirname(ARGUMENTS.old), PCS_SOURCE=str(TESTS.parent),
+                  PYTHONDONTWRITEBYTECODE="1")
+sys.path[:0] = [str(TESTS / name)
+                for name in ("helpers", "matrix", "tools/compare", "workloads/import")]
 sys.dont_write_bytecode = True
 
+import drawn_inputs  # noqa: E402
 import job_labels  # noqa: E402
 import product  # noqa: E402
 import random_forms  # noqa: E402
@@ -202,6 +207,9 @@ def draw_study(number, draw):
         commands.append(("run in a loop", ["run", "job.yaml", *sets, "-o", f"loop/{i}"]))
     topic = ", ".join(" with an equal ".join(row.key for row in axis)
                       for axis in axes if axis not in USUAL_AXES)
+    key, value = draw.choice(list(draw.choice(draw.choice(points)).items()))
+    commands.append(("report --where", ["report", "loop", f"--where={key}={value}", "--format",
+                                        "wide", "-o", "selected.csv"]))
     return Case(topic or kind.name, commands + [
         (f"report of a {folder}", ["report", folder, *options]) for folder in ("sweep", "loop")
         for options in (["--format", "wide", "-o", f"{folder}-wide.csv"],
@@ -343,10 +351,12 @@ def draw_log(number, draw):
                         ("compare", ["compare", *operands, *options])], own_times(job))
 
 
-def imports_rightly(folder, truth):
+def imports_rightly(folder, truth, share):
+    """The errors may add up to this share of the times."""
     path = folder / "times.csv"
     times = read_trace(path.read_text()) if path.exists() else {}
-    return times.keys() == truth.keys() and all(abs(times[k] - truth[k]) < 1e-9 for k in truth)
+    return times.keys() == truth.keys() and (
+        sum(abs(times[k] - truth[k]) for k in truth) < share * sum(truth.values()))
 
 
 # ---- differences --------------------------------------------------------------------------------
@@ -447,10 +457,16 @@ def compare_folders(old_folder, new_folder, has_equal_codes):
         yield from (f"{kind} {text}" for text in compare_contents(name, old[name], new[name]))
 
 
+@functools.cache
+def find_packages(program):
+    return subprocess.getoutput(f"{shlex.quote(program)} --python-path")
+
+
 def execute(program, label, words):
     """Returns the exit code, and whether the prose has its mark."""
     # Without gnuplot, a report writes only the scripts and the data of its plots.
-    environment = {**os.environ, "PATH": "/nonexistent"} if words[0] == "report" else None
+    environment = {**os.environ, "PYTHONPATH": find_packages(program),
+                   **({"PATH": "/nonexistent"} if words[0] == "report" else {})}
     try:
         done = subprocess.run([program, *words], capture_output=True, text=True, errors="replace",
                               env=environment, stdin=subprocess.DEVNULL, timeout=TIMEOUT_S)
@@ -522,7 +538,8 @@ def check_result(folder):
 def check_sweep(folder, command):
     """A folder that could not record its sweep needs the original command."""
     table = Path(folder, "results.csv")
-    words = ["sweep", folder, "-j1"] if Path(folder, "sweep.yaml").exists() else command
+    policy = [word for word in command if word.startswith("--policy=")]
+    words = ["sweep", folder, "-j1", *policy] if Path(folder, "sweep.yaml").exists() else command
     stored = read(table)
     yield from check_report("report of a sweep", folder, stored)
     yield from attempt("sweep --scenario", *words, "--scenario", stored[-1]["run_id"])
@@ -560,8 +577,10 @@ def try_case(name, root):
     (root / "input").mkdir(parents=True)
     os.chdir(root / "input")
     draw = {"scenario": draw_scenario, "defaults": draw_defaults, "study": draw_study,
-            "sweep": draw_sweep, "log": draw_log}[family]
-    case = draw(int(number), random.Random(name))
+            "sweep": draw_sweep, "log": draw_log, "account": drawn_inputs.draw_account,
+            "measured": drawn_inputs.draw_measured, "trace": drawn_inputs.draw_trace,
+            "policy": drawn_inputs.draw_policy}[family]
+    case = Case(*draw(int(number), random.Random(name)))
     with working_on(root / "input", root, "old"):
         olds = [execute(ARGUMENTS.old, *command) for command in case.commands]
     with working_on(root / "old/files", root, "stored"):
@@ -576,7 +595,8 @@ def try_case(name, root):
     found = {*compare_outcomes(case.commands, olds, news),
              *compare_folders(*folders, codes[0] == codes[1])}
     if case.truth:
-        right = sum(weight * imports_rightly(folder, case.truth)
+        share = 0.05 if family == "account" else 1e-11  # Only its timers have noise.
+        right = sum(weight * imports_rightly(folder, case.truth, share)
                     for weight, folder in zip((1, 2), folders))
         family += f", which {('neither', 'only OLD', 'only NEW', 'each')[right]} reads rightly"
     return case.topic, faults | {f"{family}: {text}" for text in found}, accepted_n

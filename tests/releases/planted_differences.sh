@@ -33,7 +33,7 @@ chmod +x renamed
 differences 0 renamed
 is_empty out
 equal "$(values renamed.csv network_revision)" 90000
-says err '^cases: 7 of 7; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
+says err '^cases: 11 of 11; commands that OLD accepted: [1-9][0-9]+; kinds of difference: 0$'
 
 cat > planted << END
 #!/bin/sh

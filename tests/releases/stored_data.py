@@ -361,23 +361,31 @@ class Sweeps(Case):
 
 class CurrentModel(Case):
     def test_a_result_has_its_figures_and_repeats_them(self):
-        result = f"{CURRENT}/results/quorum"
-        [row] = read(f"{result}/summary.csv")
-        self.assert_reports(result, [row])
-        self.assertNotIn("from release", one_line(self.errors))
-        self.pcollsim("run", result, "-o", "again")
-        [again] = read("again/summary.csv")
-        self.assertEqual(again["run_id"], row["run_id"])
-        for figure in USUAL_FIGURES:
-            self.assert_near(again[figure], float(row[figure]))
+        for name in "quorum", "waiting":
+            result = f"{CURRENT}/results/{name}"
+            [row] = read(f"{result}/summary.csv")
+            self.assert_reports(result, [row])
+            self.assertNotIn("from release", one_line(self.errors))
+            self.pcollsim("run", result, "-o", name)
+            [again] = read(f"{name}/summary.csv")
+            self.assertEqual(again["run_id"], row["run_id"])
+            for figure in USUAL_FIGURES:
+                self.assert_near(again[figure], float(row[figure]))
 
     def test_a_sweep_has_its_figures_and_keeps_its_runs(self):
-        sweep = f"{CURRENT}/sweep-finished"
-        rows, folder = whole_table(sweep), self.copy(sweep)
-        self.assert_reports(sweep, rows)
-        Path(folder, "results.csv").unlink()
-        self.assertRegex(self.told("sweep", folder), r"4 runs, 0 to do")
-        self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]), cells(rows, rows[0]))
+        for sweep in f"{CURRENT}/sweep-finished", f"{CURRENT}/sweep-copies":
+            rows, folder = whole_table(sweep), self.copy(sweep)
+            self.assert_reports(sweep, rows)
+            Path(folder, "results.csv").unlink()
+            self.assertRegex(self.told("sweep", folder), r"4 runs, 0 to do")
+            self.assertEqual(cells(read(f"{folder}/results.csv"), rows[0]), cells(rows, rows[0]))
+
+    def test_a_sweep_repeats_from_its_copies(self):
+        sweep = f"{CURRENT}/sweep-copies"
+        self.pcollsim("sweep", sweep, "-o", "again")
+        for old, new in zip(whole_table(sweep), read("again/results.csv"), strict=True):
+            for figure in USUAL_FIGURES:
+                self.assert_near(new[figure], float(old[figure]))
 
 
 def calls_in(*recordings):

@@ -138,14 +138,16 @@ static bool refine(const struct pcs_report *report, const struct pcs_pair_field 
     return classes->n > before;
 }
 
-/* No choice of a rule changes the job, and nothing excuses another model or machine. */
+/* No choice of a rule changes the job, unless it stands for the key, as `layers` does for `bytes`.
+   Nothing excuses another model or machine. */
 static bool may_follow(const struct pcs_pair_field *field, const char *baseline_key)
 {
     const struct pcs_key *row = pcs_key_containing(baseline_key);
     const bool is_of_job = row ? row->role <= PCS_FIELD_STEPS || row->role == PCS_FIELD_LABEL
                                : !pcs_starts_with(baseline_key, "collective");
 
-    return pcs_key_containing(field->key) && (is_of_job || field->role > PCS_FIELD_STEPS);
+    return pcs_key_containing(field->key) && (is_of_job || field->role > PCS_FIELD_STEPS ||
+                                              pcs_key_displaces(baseline_key, field->key));
 }
 
 /** A key can only follow from those of an earlier turn, and from its predecessors in its own. */

@@ -64,6 +64,12 @@ class AnyBaseline(Case):
             "scenario": JOB, "zip": zipped, "vary": {"ranks": [4, 8]}, "repeat": 2}), "-o", "sweep")
         self.check_speedups(["name", "ranks"], "name=b", lambda row: {"name": "b"})
 
+    def test_the_size_follows_from_the_elements_or_the_layers(self):
+        for key, values in (("collective.elements", ["1000", "1000000"]),
+                            ("collective.layers", ["lstm", "resnet50"])):
+            self.sweep(JOB, {key: values}, repeat=2)
+            self.check_speedups([key], f"{key}={values[0]}", lambda row: {key: values[0]})
+
     def test_folders_without_a_fitting_baseline_get_no_speedup(self):
         for name, keys in {"ring": ["schedule=ring"], "other": ["schedule=recursive-doubling"],
                            "larger": ["schedule=recursive-doubling", "bytes=8MiB"]}.items():

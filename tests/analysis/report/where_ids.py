@@ -123,6 +123,17 @@ class Examples(WhereCase):
             self.assertEqual(len(self.kept(option, "sweep")), 2)
         self.assertEqual(self.selected("compute.file=other.csv", "sweep"), set())
 
+    def test_a_file_of_layers_needs_no_folder(self):
+        os.mkdir("models")
+        for name, elements in ("a", 1000), ("b", 9000):
+            self.write_text(f"models/{name}.csv", f"name,elements\nw,{elements}\n")
+        self.sweep(JOB, {"collective.layers": ["models/a.csv", "models/b.csv"]})
+        os.rename("models", "moved")
+        self.assertEqual(len(self.kept("layers=models/b.csv", "sweep")), 1)
+        self.assertIn("no run has", self.refused("report", "sweep", "--where=layers=typo/b.csv"))
+        self.assertIn("follows from another key",
+                      self.refused("report", "sweep", "--where=bytes=36000"))
+
     def test_rows_and_lines_follow_their_values(self):
         sizes = {"4KiB": 4096, "4MiB": 4 << 20, "64B": 64, "256KiB": 256 << 10}
         for size in sizes:

@@ -78,6 +78,17 @@ class Figures(PlotCase):
         texts = self.figure("speedup_goodput", "--lines", "kind")
         self.assertEqual([texts.count(text) for text in ("quorum", "number of ranks")], [1, 2])
 
+    def test_a_kind_without_the_key_of_the_axis_has_its_own_lines(self):
+        for arrivals in [1, 2, 3], [1, "50%"]:
+            self.sweep(JOB, {"ranks": [4, 8], "kind": ["sync", "quorum"], "arrivals": arrivals})
+            options = "--axis=arrivals", "--lines=ranks"
+            self.assertLessEqual({"sync, ranks = 4", "quorum, ranks = 8"},
+                                 set(self.figure("goodput", *options)))
+            self.pcollsim("report", "sweep", "--plots", f"plots-{len(arrivals)}", *options)
+            points = read(f"plots-{len(arrivals)}/step-time.csv")
+            self.assertEqual(len({point["value"] for point in points}),
+                             len({run["step_time_s"] for run in read("sweep/results.csv")}))
+
     def test_a_mean_without_the_runs_that_missed_the_target_is_marked(self):
         train = {"model": "hyperplane", "dimensions": 16, "rate": 0.05}
         job = {**JOB, "collective": {"kind": "sync"}, "train": train}

@@ -195,7 +195,7 @@ static void find_spreads(struct pcs_copies *log, uint8_t group, double *scratch)
         if (log->groups[t] != group)
             continue;
         levels_s[n] = log->at[t].level_s;
-        deviations_s[n] = gsl_stats_absdev_m(&log->times_s[t * ranks], 1, ranks, levels_s[n]);
+        deviations_s[n] = gsl_stats_absdev(&log->times_s[t * ranks], 1, ranks);
         n++;
     }
     const double growth = find_growth(levels_s, deviations_s, n);

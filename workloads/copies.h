@@ -3,9 +3,10 @@
  *
  * A copy of the measured ranks replays their deviations from other steps, but it keeps what all
  * ranks do together (checkpoints, warm-up, long batches) in place. Steps are exchanged only within
- * a group (workloads/levels.h), so a pause of all ranks is replaced only by a similar pause, and no
- * time gets longer than the longest of its group. The duty of a single rank, such as saving the
- * model, does not multiply with the size of the job, so it is not copied.
+ * a group (workloads/levels.h), so a pause of all ranks is replaced only by a similar pause,
+ * stalls stay in their busy spells, and no time gets longer than the longest of its group. The duty
+ * of a single rank, such as saving the model, does not multiply with the size of the job, so it is
+ * not copied.
  *
  * Functions return 0, or -1 when there is no memory; in both cases the object must be released.
  */

@@ -9,6 +9,7 @@
 #include <gsl/gsl_statistics_double.h>
 
 #include "sim/base/text/allocate.h"
+#include "workloads/spells.h"
 
 /* Ranks have something in common if chance would make them so alike in fewer logs than this. */
 constexpr double CHANCE = 0.001;
@@ -20,7 +21,8 @@ constexpr double NOISE_QUARTILES = 12;
 constexpr double PAUSE_DEVIATIONS = 6;
 /* A pause adds at least this share to the usual level. */
 constexpr double PAUSE_SHARE_MIN = 0.02;
-constexpr int OCTAVES = PCS_STEP_GROUPS;
+constexpr int OCTAVES = PCS_STEP_GROUPS - 1;
+constexpr uint8_t BUSY_GROUP = OCTAVES;
 /* No more of an estimate is noise than so many of its sd. */
 constexpr double ERRORS_MAX = 3;
 /* The trend of a level is taken over so many steps before and after. */
@@ -34,6 +36,7 @@ struct search {
     double fastest_s;    /* of these */
     double *halves_s[2]; /* [step]: the estimates of the level */
     double noise_s;      /* a larger difference between two times is a stall */
+    double low_s;        /* the median of the first estimates */
     double *usual_s;     /* [step]: the median level around it */
     double pause_s;      /* a level that exceeds the usual one by more is not ordinary */
     double *scratch;     /* [ranks + 4 * steps] */
@@ -79,14 +82,21 @@ static double low_time_s(const struct search *s, size_t step, int half)
     return gsl_stats_select(s->scratch, 1, n, n / RANKS_PER_OUTLIER);
 }
 
+/* Noise can grow with the level. */
+static double noise_at(const struct search *s, double level_s)
+{
+    return s->low_s > 0 ? s->noise_s * fmax(level_s / s->low_s, 1) : s->noise_s;
+}
+
 /* @return the mean of the times that differ from @p low_s, which is one of them, only by noise */
 static double unstalled_s(const struct search *s, size_t step, int half, double low_s)
 {
+    const double noise_s = noise_at(s, low_s);
     double sum_s = 0, n = 0;
 
     for (size_t r = s->bounds[half]; r < s->bounds[half + 1]; r++) {
         const double difference_s = evened_s(s, step, r) - low_s;
-        if (fabs(difference_s) <= s->noise_s) {
+        if (fabs(difference_s) <= noise_s) {
             sum_s += difference_s;
             n++;
         }
@@ -102,6 +112,8 @@ static void estimate_halves(struct search *s)
     for (size_t t = 0; t < s->steps; t++)
         s->scratch[t] = fabs(s->halves_s[0][t] - s->halves_s[1][t]);
     s->noise_s = NOISE_QUARTILES * gsl_stats_select(s->scratch, 1, s->steps, s->steps / 4);
+    memcpy(s->scratch, s->halves_s[0], s->steps * sizeof *s->scratch);
+    s->low_s = gsl_stats_median(s->scratch, 1, s->steps);
     for (size_t t = 0; t < s->steps; t++)
         for (int half = 0; half < 2; half++)
             s->halves_s[half][t] = unstalled_s(s, t, half, s->halves_s[half][t]);
@@ -114,7 +126,7 @@ static double lower_half_s(const struct search *s, size_t step)
 
 static bool halves_agree(const struct search *s, size_t step)
 {
-    return fabs(s->halves_s[0][step] - s->halves_s[1][step]) <= s->noise_s;
+    return fabs(s->halves_s[0][step] - s->halves_s[1][step]) <= noise_at(s, lower_half_s(s, step));
 }
 
 static double low_median(double *values, size_t n)
@@ -313,6 +325,25 @@ static void find_levels(const struct search *s, const uint8_t *groups, uint8_t g
     }
 }
 
+static bool is_stalled(const struct search *s, const double *levels_s, size_t step, size_t rank)
+{
+    return evened_s(s, step, rank) - levels_s[step] > fmax(noise_at(s, levels_s[step]), s->pause_s);
+}
+
+static void group_spells(const struct search *s, const double *levels_s,
+                         struct pcs_spell_step *spells, uint8_t *groups)
+{
+    for (size_t t = 0; t < s->steps; t++) {
+        for (size_t r = 0; r < s->ranks; r++) {
+            if (is_stalled(s, levels_s, t, r) && (t == 0 || !is_stalled(s, levels_s, t - 1, r)))
+                spells[t].begins_stall[r >= s->bounds[1]] = true;
+        }
+    }
+    pcs_spells_find(spells, s->steps);
+    for (size_t t = 0; t < s->steps; t++)
+        groups[t] = groups[t] == 0 && spells[t].is_busy ? BUSY_GROUP : groups[t];
+}
+
 int pcs_levels_find(const double *times_s, size_t ranks, size_t steps, double *levels_s,
                     uint8_t *groups)
 {
@@ -324,7 +355,9 @@ int pcs_levels_find(const double *times_s, size_t ranks, size_t steps, double *l
         return 0;
     }
     [[gnu::cleanup(pcs_free)]] double *memory = PCS_TRY_NEW(double, 2 * ranks + 7 * steps);
-    if (!memory)
+    [[gnu::cleanup(pcs_free)]] struct pcs_spell_step *spells =
+        PCS_TRY_NEW(struct pcs_spell_step, steps);
+    if (!memory || !spells)
         return -1;
     struct search s = {.times_s = times_s,
                        .ranks = ranks,
@@ -338,7 +371,8 @@ int pcs_levels_find(const double *times_s, size_t ranks, size_t steps, double *l
     estimate_halves(&s);
     find_usual_levels(&s);
     find_groups(&s, groups);
-    for (uint8_t group = 0; group < PCS_STEP_GROUPS; group++)
+    for (uint8_t group = 0; group < OCTAVES; group++)
         find_levels(&s, groups, group, group > 0 || are_ordinary_halves_correlated(&s), levels_s);
+    group_spells(&s, levels_s, spells, groups);
     return 0;
 }

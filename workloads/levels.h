@@ -13,9 +13,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/** Group 0 holds the ordinary steps. Each further one holds pauses of all ranks, whose levels lie
- *  within a factor of 2. */
-constexpr int PCS_STEP_GROUPS = 32;
+/** Group 0 holds the ordinary steps, and the last one those in busy spells (workloads/spells.h).
+ *  Each other one holds pauses of all ranks, whose levels lie within a factor of 2. */
+constexpr int PCS_STEP_GROUPS = 33;
 
 /**
  * If the ranks have nothing in common, all steps are ordinary and have the same level.

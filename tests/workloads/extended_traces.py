@@ -35,12 +35,16 @@ class Model:
     drift: float = 0
     slow_factor: float = 1  # of the second rank of each copy
     duty_s: float = 0  # of rank 0 alone, in every 40th step
+    busy_share: float = 1  # of every 100 steps; the others have no stalls
+    level_sigma: float = 0  # of a factor that all ranks of a step share
 
     def draw(self, rng, ranks):
         """Returns the times of each step, and the steps in which all ranks pause."""
         rows, pauses = [], []
         for step in range(STEPS):
             level_s = BASE_S * (1 + self.drift * math.sin(step / 70))
+            level_s *= rng.lognormvariate(0, self.level_sigma) if self.level_sigma else 1
+            stall_share = self.stall_share * (step % 100 < 100 * self.busy_share)
             pause_s = 0
             if self.pause_share and (step % round(1 / self.pause_share) == 3 if self.is_periodic
                                      else rng.random() < self.pause_share):
@@ -49,7 +53,7 @@ class Model:
             row = []
             for rank in range(ranks):
                 if rank % self.node == 0:
-                    stall_s = self.stall_s * (rng.random() < self.stall_share)
+                    stall_s = self.stall_s * (rng.random() < stall_share)
                     stall_s *= rng.expovariate(1) if stall_s and self.stalls_vary else 1
                 work_s = level_s * (rng.lognormvariate(0, self.sigma) if self.sigma else 1)
                 work_s *= self.slow_factor if rank % self.ranks == 1 else 1
@@ -114,16 +118,19 @@ class Traces(Case):
     def extend(self, model, seed):
         """Returns the trace, its pauses, and the times of three copies of its ranks."""
         rows, pauses = model.draw(random.Random(seed), model.ranks)
-        write_trace("trace.csv", rows, model.ranks)
-        ranks = 4 * model.ranks
+        return rows, pauses, self.copy(rows)
+
+    def copy(self, rows, factor=4):
+        measured, ranks = len(rows[0]), factor * len(rows[0])
+        write_trace("trace.csv", rows, measured)
         self.pcollsim("workload", "{distribution: trace, file: trace.csv}", f"--ranks={ranks}",
                       f"--samples={ranks * STEPS}", "--draws=draws.csv")
         copies = [[] for _ in rows]
         for line in Path("draws.csv").read_text().split()[1:]:
             rank, step, time_s = line.split(",")
-            if int(rank) >= model.ranks:
+            if int(rank) >= measured:
                 copies[int(step)].append(float(time_s))
-        return rows, pauses, copies
+        return copies
 
 
 class Copies(Traces):
@@ -170,6 +177,20 @@ class Copies(Traces):
             for rank, time_s in enumerate(times_s):
                 self.assert_near(time_s, row[rank % 4], 0.01)
 
+    def test_keep_the_longest_time_of_a_step_whose_level_varies(self):
+        rows, _ = Model(sigma=0.1, level_sigma=0.5).draw(random.Random(1), 128)
+        copies = self.copy([row[:8] for row in rows], 16)
+        self.assert_near(sum(map(max, copies)), sum(max(row[8:]) for row in rows), 0.04)
+
+    def test_spread_the_episodes_of_single_ranks(self):
+        rng = random.Random(9)
+        episodes = {rank: range(110 * rank, 110 * rank + 60) for rank in (0, 2, 5, 7)}
+        rows = [[BASE_S + 0.3 * (step in episodes.get(rank, ()) and rng.random() < 0.5)
+                 for rank in range(8)] for step in range(STEPS)]
+        copies = self.copy(rows)
+        stalled = [step for step, times_s in enumerate(copies) if max(times_s) > 2 * BASE_S]
+        self.assertGreater(len(set(stalled).difference(*episodes.values())), len(stalled) / 4)
+
     def test_lack_a_duty_that_is_rarer_than_the_stalls(self):
         model = Model(stall_share=0.1, pause_share=0.2, is_periodic=False, drift=0.3, duty_s=3)
         _, _, copies = self.extend(model, 5)
@@ -182,6 +203,13 @@ class Speedups(Traces):
                       Model(sigma=0.2, drift=0.4)):
             with self.subTest(model):
                 self.assertLess(max(map(abs, self.speedup_errors(model, 6))), 0.03)
+
+    def test_hold_if_stalls_come_in_spells(self):
+        for model in (Model(ranks=16, stall_share=0.1, busy_share=0.2, sigma=0.03),
+                      Model(ranks=16, node=2, stall_share=0.05, busy_share=0.5, pause_share=0.02)):
+            for seed in 1, 2:
+                with self.subTest(model, seed=seed):
+                    self.assertLess(max(map(abs, self.speedup_errors(model, seed))), 0.05)
 
     def test_of_compare_are_those_of_the_model(self):
         rows, _ = Model(stall_share=0.35, sigma=0.02).draw(random.Random(7), 32)

@@ -5,8 +5,8 @@
 
 The first table has the worst ratio of processor times first. Each time is the least of up to three
 alternating runs, and includes child processes. The second table ranks the kinds by their time per
-message. The third has the features that the other build lacks. A regular expression selects cases by
-name. It needs GNU time and pandas.
+message. The third has the features that the other build lacks. A regular expression selects cases
+by name. It needs GNU time and pandas.
 """
 import argparse
 import json
@@ -112,7 +112,8 @@ def commands() -> Iterator[Case]:
                    [sys.executable, "-c", PYTHON_SWEEP, scenario])
         stored = f"stored-{ranks}"
         storing = ["sweep", sweep, "--keep-runs", "-o", stored]
-        for options in "--detail", "--format=wide", "--format=html", "--plots=out", "--where=seed=2":
+        for options in ("--detail", "--format=wide", "--format=html", "--plots=out",
+                        "--where=seed=2"):
             yield Case(f"report {options}, {ranks} ranks", ["report", stored, options], storing)
         for options in "--plot=goodput -o out.pdf", "--baseline=kind=solo", "--format=tex":
             yield Case(f"report {options}, {ranks} ranks", ["report", stored, *options.split()],
@@ -142,13 +143,13 @@ def variations() -> Iterator[Case]:
     policy.chmod(0o755)
     for ranks, steps, values in (4, 64, 4), (256, 2000, 60):
         base = write(f"varied-{ranks}.yaml", job("solo", ranks))
-        for name, settings in (
-                ("eager DiLoCo", ["collective={kind: pipe-sgd, bytes: 2MiB, every: 8, "
-                                  "average: weights, outer: {rate: 0.7, momentum: 0.9}}"]),
-                ("max", ["workload.compute.max=25ms"]),
-                ("every", ["workload.delay={distribution: where, every: 8, ranks: last, of: 5ms}"])):
-            yield Case(f"{name}, {ranks} ranks", ["run", base, "-o", "out",
-                                                  *(f"--set={each}" for each in settings)], (), True)
+        for name, setting in (
+                ("eager DiLoCo", "collective={kind: pipe-sgd, bytes: 2MiB, every: 8, "
+                                 "average: weights, outer: {rate: 0.7, momentum: 0.9}}"),
+                ("max", "workload.compute.max=25ms"),
+                ("every", "workload.delay={distribution: where, every: 8, ranks: last, of: 5ms}")):
+            yield Case(f"{name}, {ranks} ranks", ["run", base, f"--set={setting}", "-o", "out"],
+                       may_be_new=True)
         ruled = [base, "--set=collective.policy=mine", f"--policy={policy}"]
         yield Case(f"policy, {ranks} ranks", ["run", *ruled, "-o", "out"])
         sweep = ["sweep", *ruled, "--repeat=4", "-o", f"ruled-{ranks}"]

@@ -44,7 +44,7 @@ case "\$*" in
     *--dry-run*) sed -i 's/^barrier: false/barrier: true/' ready/scenario.yaml ;;
     *'-o loop/1') sed -i "s/^run_id: .*/\$(grep ^run_id: loop/0/manifest.yaml)/" loop/1/manifest.yaml ;;
     *'-o loop/0') sed -i 's/^data: .*/data: other/' loop/0/manifest.yaml ;;
-    'report loop'*wide*) sed -i '1s/,goodput,/,renamed,/' loop-wide.csv ;;
+    'report loop'*loop-wide.csv) sed -i '1s/,goodput,/,renamed,/' loop-wide.csv ;;
     'report sweep'*plots*) rm sweep-plots/step-time.gp ;;
     'report sweep'*figures.csv) sed -i 's/,sim_time_s,/,idle_fraction,/' figures.csv ;;
     'run built-in -o again') exit 2 ;;

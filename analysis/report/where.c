@@ -192,8 +192,8 @@ static int refuse_value(const struct pcs_report *report, const char *key,
     if (value->kind == PCS_NODE_SCALAR &&
         pcs_dictionary_find(&known, value->text, strlen(value->text)) >= 0)
         return pcs_error_at(error, value->place,
-                            "%s follows from another key of the runs; expected that key, such as "
-                            "layers for bytes",
+                            "no run has %s as a setting, because it follows from another key; "
+                            "expected that key, such as layers for bytes",
                             key);
     const int n = MIN(known.n, LISTED_VALUES_MAX);
     for (int i = 0; i < n; i++)

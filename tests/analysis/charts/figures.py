@@ -39,9 +39,11 @@ class Figures(PlotCase):
     def test_the_points_are_the_figures_of_the_csv(self):
         self.sweep(JOB, STUDY, repeat=2)
         options = "--where", "kind=solo", "--axis", "ranks", "--lines", "preset"
-        texts = self.figure("speedup_goodput", *options)
-        self.assertEqual([text for text in texts if not text[0].isdigit()],
-                         ["speedup of goodput (×)", "number of ranks", "cray-xc", "edr-fat-tree"])
+        self.figure("speedup_goodput", *options)
+        # The order in the file depends on the version of gnuplot, unlike that on the page.
+        page = sorted((y, x, text) for text, x, y in labels("figure.svg") if text)
+        self.assertEqual([text for _, _, text in page if not text[0].isdigit()],
+                         ["cray-xc", "edr-fat-tree", "speedup of goodput (×)", "number of ranks"])
         self.assertIn('width="460"', Path("figure.svg").read_text("utf-8"))
         self.pcollsim("report", "sweep", "--where", "kind=solo", "-o", "wide.csv")
         expected = sorted(float(row["speedup_goodput"]) for row in read("wide.csv")

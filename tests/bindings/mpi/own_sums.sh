@@ -5,7 +5,8 @@
 cmake --install "$PCS_BUILD" --component pcoll --prefix "$PWD/prefix" > log
 export PKG_CONFIG_PATH=$PWD/prefix/lib/pkgconfig LD_LIBRARY_PATH=$PWD/prefix/lib
 source=$PCS_SOURCE/tests/bindings/mpi/own_sums.c
-read -ra flags <<< "$(pkg-config --cflags --libs pcoll-smpi)"
+# shellcheck disable=SC2162 # pkg-config escapes the blanks of a path with backslashes.
+read -a flags <<< "$(pkg-config --cflags --libs pcoll-smpi)"
 smpicc "$source" -o free
 smpicc "$source" -o shared "${flags[@]}"
 smpicc "$source" -o static "${flags[@]/%-lpcoll-smpi/-l:libpcoll-smpi.a}"

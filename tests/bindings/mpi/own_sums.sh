@@ -57,7 +57,7 @@ paid 0 0 shared reduce --cfg=smpi/reduce:rab
 launch ./shared bytes 4 > out
 says_only out 'The handler was called'
 
-# Each rank keeps its own profiling layer.
+# Each rank keeps its own profiling layer. SimGrid 4.1 calls one only if the linker has bound it.
 cat > layer.c << 'END'
 #include <mpi.h>
 #include <stdio.h>
@@ -68,7 +68,7 @@ int MPI_Allreduce(const void *in, void *out, int n, MPI_Datatype type, MPI_Op op
     return PMPI_Allreduce(in, out, n, type, op, comm);
 }
 END
-smpicc "$source" layer.c -o profiled "${flags[@]}"
+smpicc "$source" layer.c -o profiled -Wl,-Bsymbolic-functions "${flags[@]}"
 equal "$(launch ./profiled allreduce 64 | grep -cx 'call 1')" 8
 
 # Both the program's own call and the rule sync take the step of the scenario.
